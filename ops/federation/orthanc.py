@@ -22,10 +22,12 @@ def confined(ports: list[int], *command: str) -> list[str]:
 
 
 class Orthanc:
-    """It runs as the process "orthanc" of `federation`. @param port HTTP; DICOM is the next one."""
+    """It runs as the process "orthanc" of `federation`. @param port HTTP; DICOM is the next one.
+    @param is_confined False only for a caller that is in a private network namespace already."""
 
-    def __init__(self, federation: Federation, port: int):
+    def __init__(self, federation: Federation, port: int, is_confined: bool = True):
         self.federation, self.port = federation, port
+        self.launcher = confined([port, port + 1]) if is_confined else ["env", NO_DELAY]
         self.url = f"http://127.0.0.1:{port}"
         self.dicomweb = self.url + "/dicom-web"
         self.cfind = {"address": f"127.0.0.1:{port + 1}", "called_ae": "PACS", "tls": False}
@@ -46,8 +48,7 @@ class Orthanc:
                                           "AllowStore": False, "AllowGet": False, "AllowMove": False}},
             "Plugins": [f"/usr/share/orthanc/plugins/lib{name}.so" for name in PLUGINS],
             "ServeFolders": {"/vigie": os.path.join(HERE, "viewer")}, **more}, indent=1), "utf-8")
-        self.federation.run("orthanc",
-                            confined([self.port, self.port + 1], "/usr/sbin/Orthanc", *flags, str(settings)))
+        self.federation.run("orthanc", [*self.launcher, "/usr/sbin/Orthanc", *flags, str(settings)])
         wait_until("Orthanc to answer", self.answers, 240, self.log)
 
     def answers(self) -> bool:

@@ -4,6 +4,7 @@ Namespaces are joined by a bridge in one of their own (profile lan), or by relay
 overseas). Cuts are nft rules at the receiver. All names carry this process' id, so that two runs do
 not meet; what a killed run left behind is removed by the next one.
 """
+import contextlib
 import ctypes
 import os
 import re
@@ -11,7 +12,7 @@ import shutil
 import socket
 import subprocess
 import sys
-import threading
+from collections.abc import Iterator
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 CLONE_NEWNET = 0x40000000
@@ -58,9 +59,7 @@ class Namespaces:
         self.relay: subprocess.Popen | None = None
         self.dropped: dict[str, set[str]] = {}  # receiver -> senders
         self.loss = 0  # of 1000 packets
-        self.home = os.open("/proc/thread-self/ns/net", os.O_RDONLY | os.O_CLOEXEC)
         self.libc = ctypes.CDLL(None, use_errno=True)
-        self.entering = threading.Lock()
         try:
             self.make()
         except BaseException:
@@ -109,16 +108,22 @@ class Namespaces:
         """What a command is preceded by to run there; it keeps its process id."""
         return ["nsenter", f"--net=/run/netns/{self.name(place)}"]
 
-    def connect(self, place: str, port: int, seconds: float) -> socket.socket:
-        """To a loopback port over there, from here. Only the calling thread goes there and back."""
-        with self.entering:
+    @contextlib.contextmanager
+    def entered(self, place: str) -> Iterator[None]:
+        """Moves the calling thread there. The threads, processes and sockets that it creates stay there."""
+        with open("/proc/thread-self/ns/net", "rb") as before:
             with open(f"/run/netns/{self.name(place)}", "rb") as there:
                 if self.libc.setns(there.fileno(), CLONE_NEWNET) != 0:
                     raise OSError(ctypes.get_errno(), "setns")
             try:
-                made = socket.socket()
+                yield
             finally:
-                self.libc.setns(self.home, CLONE_NEWNET)
+                self.libc.setns(before.fileno(), CLONE_NEWNET)
+
+    def connect(self, place: str, port: int, seconds: float) -> socket.socket:
+        """To a loopback port over there, from here."""
+        with self.entered(place):
+            made = socket.socket()
         made.settimeout(seconds)
         try:
             made.connect(("127.0.0.1", port))

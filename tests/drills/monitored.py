@@ -34,6 +34,7 @@ class Monitored(Stage):
         self.alerts: dict[str, object] = {role: f"http://{self.office}:{PHONE}/{role}"
                                           for role in ("oncall", "duty_head", "tickets", "clinical_tickets")}
         self.alerts["watchdog"] = f"http://{self.office}:{PHONE}/watchdog-{{centre}}"
+        self.pacs: list[dict[str, Any]] = []  # as in an inventory
         self.commands: dict[str, list[str]] = {}
         self.expected: set[tuple[str, str, str]] = set()  # role, alert and subject
         self.repaired = float("inf")
@@ -50,7 +51,8 @@ class Monitored(Stage):
         self.beside("mail", sys.executable, str(HERE / "mail_server.py"), self.office, "587", self.folder)
         centres = [Centre(site, "", self.net.addresses[site], board_url=self.board_url(site))
                    for site in self.watched]
-        inventory = Inventory("test", "A", centres, alerts=read_alerts(self.alerts, Path(self.folder)))
+        inventory = Inventory(self.toml("client.toml")["federation"], "A", centres,
+                              read_alerts(self.alerts, Path(self.folder)), pacs=self.pacs)
         for centre in centres:
             self.install_board(centre.name)
             self.install_monitoring(inventory, centre)

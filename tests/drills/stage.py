@@ -219,7 +219,7 @@ class Stage(Target):  # type: ignore[misc]
         with open(self.path("typed"), "a", encoding="utf-8") as file:
             file.write(f"--- {what}\n{output}\n")
 
-    def close(self) -> None:
+    def close(self, keep_files: bool = False) -> None:
         kill(*(desk.process for desk in self.desks.values()), *self.running.values())
         self.end()
         for name in self.net.made:  # whoever still works there by themselves
@@ -228,4 +228,5 @@ class Stage(Target):  # type: ignore[misc]
                     os.kill(int(number), signal.SIGKILL)
         self.unmount(keep=False)
         self.net.close()
-        shutil.rmtree(self.folder, ignore_errors=True)
+        if not keep_files:
+            shutil.rmtree(self.folder, ignore_errors=True)

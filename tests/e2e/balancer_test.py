@@ -28,6 +28,12 @@ def open_readiness_port(nodes: demo.Nodes, site: str) -> None:
     nodes.write(site, f'ready_listen = "127.0.0.1:{port}"\n' + nodes.text(site))
 
 
+def tls_options(folder: str, certificate: str = "hospital") -> str:
+    """The sample's, with ca.pem and CERTIFICATE.pem of that folder."""
+    options = SAMPLE.read_text().partition('presetenv TLS "')[2].partition('"')[0]
+    return options.replace("centres-", "").replace("hospital", certificate).replace("/etc/haproxy", folder)
+
+
 def exchange(connection: socket.socket, message: bytes) -> str:
     """The acknowledgement; empty if the connection is closed or reset. A timeout fails the test."""
     try:
@@ -48,7 +54,8 @@ class Balancer:
         variables |= {"FEED": feed, "LISTEN": f"127.0.0.1:{self.port}", "ACCOUNT": getpass.getuser()}
         assert len(sites) >= 2, "the sample's own addresses must not be used"
         for key, site in zip(("FIRST", "SECOND", "THIRD"), sites):
-            variables[key] = (f"127.0.0.1:{nodes.port(site, feed)} port {nodes.port(site, 'ready_listen')} "
+            host, ready_port = nodes.toml(site, "site.toml")["ready_listen"].split(":")
+            variables[key] = (f"{host}:{nodes.port(site, feed)} port {ready_port} "
                               f"verifyhost {site}.test {server_options}").strip()
         nodes.run(self.name, ["env", *(f"{key}={value}" for key, value in variables.items()),
                               "/usr/sbin/haproxy", "-db", "-f", str(SAMPLE)])
@@ -104,10 +111,7 @@ class OneAddress(demo.Case):
         nodes.start()
 
     def balancer(self, *sites: str, certificate: str = "hospital", **more: Any) -> Balancer:
-        """The sample's TLS options, with this test's files."""
-        tls = SAMPLE.read_text().partition('presetenv TLS "')[2].partition('"')[0]
-        tls = tls.replace("centres-", "").replace("hospital", certificate)
-        more.setdefault("TLS", tls.replace("/etc/haproxy", self.nodes.folder))
+        more.setdefault("TLS", tls_options(self.nodes.folder, certificate))
         return Balancer(self, self.nodes, "tls-ris", sites or ("marseille", "lyon"), **more)
 
     def assert_taken(self, balancer: Balancer, code: str, after: str = "") -> None:

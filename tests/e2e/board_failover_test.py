@@ -160,7 +160,7 @@ class Case(demo.Case):
         cls.centres = Centres()
         cls.addClassCleanup(cls.centres.end)
         cls.centres.found()
-        cls.centres.trusting(cls.centres.path(".pki", "nssdb"))
+        cls.centres.authority.make_browser_store(cls.centres.path(".pki", "nssdb"))
         cls.users = [role(cls.centres) for role in cls.roles]
         for user in cls.users:
             cls.addClassCleanup(user.leave)

@@ -5,7 +5,6 @@ import re
 import shlex
 import shutil
 import signal
-import subprocess
 import tempfile
 import urllib.request
 from collections.abc import Callable
@@ -16,6 +15,7 @@ from selenium import webdriver
 from selenium.webdriver.firefox.service import Service
 
 import demo
+from authority import Authority
 from federation.board import Board, Refused
 from federation.browser import Browser
 from federation.cut import Cuttable
@@ -27,10 +27,6 @@ PASSWORD = "girafe tabouret violon nuage ficelle"
 TIMEOUT = 120  # seconds; only a hang reaches it
 
 
-def run(*words: str) -> None:
-    subprocess.run(words, check=True, capture_output=True)
-
-
 class Centres(Cuttable):
     def __init__(self) -> None:
         super().__init__(tempfile.mkdtemp(prefix="vigie-e2e-"), demo.BIN, SITES)
@@ -39,31 +35,15 @@ class Centres(Cuttable):
                        offer_timeout_p0="10 min", claim_lease="1 h")
         self.names = {one["id"]: one["name"] for one in self.toml("directory.toml")["person"]}
         self.listens = {site: self.toml(site, "board.toml")["listen"] for site in SITES}
-        self.make_certificates()
+        self.authority = Authority(self.folder)
         for site in SITES:
+            self.authority.issue(f"{site}.localhost", "127.0.0.1", self.path(site, "https.pem"),
+                                 self.path(site, "https.key"))
             self.configure_board(site)
 
     def url(self, site: str) -> str:
         """For a browser, these names are three unrelated sites."""
         return "https://" + self.listens[site].replace("127.0.0.1", site + ".localhost")
-
-    def make_certificates(self) -> None:
-        new = ("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-noenc")
-        authority, key = self.path("ca.pem"), self.path("ca.key")
-        run(*new, "-subj", "/CN=CA", "-addext", "keyUsage=keyCertSign", "-out", authority, "-keyout", key)
-        for site in SITES:
-            run(*new, "-subj", f"/CN={site}", "-CA", authority, "-CAkey", key,
-                "-addext", f"subjectAltName=DNS:{site}.localhost,IP:127.0.0.1",
-                "-addext", "basicConstraints=CA:FALSE",
-                "-out", self.path(site, "https.pem"), "-keyout", self.path(site, "https.key"))
-        os.environ["SSL_CERT_FILE"] = authority
-
-    def trusting(self, folder: str) -> str:
-        """Makes a browser's certificate store there."""
-        os.makedirs(folder, exist_ok=True)
-        run("certutil", "-d", "sql:" + folder, "-N", "--empty-password")
-        run("certutil", "-d", "sql:" + folder, "-A", "-n", "test", "-t", "C,,", "-i", self.path("ca.pem"))
-        return folder
 
     def configure_board(self, site: str) -> None:
         """It reaches the other nodes through the relays, so that a cut isolates it too."""
@@ -141,7 +121,8 @@ class Firefox(Browser):
         options.binary_location = shutil.which("firefox-esr") or shutil.which("firefox")
         options.accept_insecure_certs = False
         options.set_preference("intl.accept_languages", "fr")
-        for word in ("--headless", "--profile", centres.trusting(tempfile.mkdtemp(dir=centres.folder))):
+        profile = centres.authority.make_browser_store(tempfile.mkdtemp(dir=centres.folder))
+        for word in ("--headless", "--profile", profile):
             options.add_argument(word)
         driver = shutil.which("geckodriver")
         if not driver:
