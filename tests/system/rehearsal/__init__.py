@@ -1,0 +1,1 @@
+"""ops/check rehearsal, whose --help gives the method."""
