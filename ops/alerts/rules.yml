@@ -258,7 +258,7 @@ groups:
         for: 1m
         labels: {severity: detail, team: both, detail: No gateway is watching it}
         annotations:
-          summary: "No gateway reports the images in the PACS {{ $labels.pacs }}."
+          summary: "No gateway reports the images in {{ with $labels.pacs }}the PACS {{ . }}{{ else }}any PACS{{ end }}."
           runbook: ops/docs/runbook-alerts.md#vigiepacsnotwatched
       - alert: VigiePacsSilent
         # No exam depends on the sweep by date.
@@ -448,7 +448,8 @@ groups:
         labels: {severity: page}
         annotations:
           summary: >-
-            Exams may be waiting for images in the PACS {{ $labels.pacs }}. A technologist or regulator can mark them
+            Exams may be waiting for images in {{ with $labels.pacs }}the PACS {{ . }}{{ else }}every PACS{{ end }}.
+            A technologist or regulator can mark them
             complete.{{ range printf "vigie:cause{cause=~'VigiePacs.*',pacs=%q}" $labels.pacs | query | sortByLabel "cause" }}
             {{ .Labels.detail }} ({{ .Labels.cause }}).{{ end }}
           link: *link
