@@ -23,7 +23,7 @@ vigie_short_test(e2e/resume -k a_login_survives -k a_logout_holds)
 vigie_short_test(e2e/typing -k a_pasted_report -k an_allergy_is_confirmed)
 
 # Each case that these leave out names the core test of its rule, in @demo.variant_of.
-foreach(name board_api desks hl7_filing hl7_results rejoin roster safety_rules)
+foreach(name board_api desks hl7_filing hl7_results roster safety_rules)
   vigie_short_test(e2e/${name} --without-variants)
 endforeach()
 

@@ -158,7 +158,6 @@ class ThreeCentres(Filing):
             return sorted(row["order"] for row in self.nodes.ask("incidents")["refused"]) == list(orders)
         demo.wait_until(f"the refused orders to be {orders}", listed, TIMEOUT)
 
-    @demo.variant_of("ReportFiling.ALateRejectionOutweighsAnyAcknowledgement")
     def test_a_restarted_centre_drops_its_preliminary_and_accepts_a_late_rejection(self):
         self.answer_with(lambda report: [])
         exam = self.send(order("L1"))

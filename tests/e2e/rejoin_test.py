@@ -61,7 +61,6 @@ class Rejoin(demo.Case):
         rows = nodes.status()["sites"]
         self.assertEqual({row["member"] for row in rows}, {"voter"})
 
-    @demo.variant_of("Guard.AWipedFolderMayNot")
     def test_a_wiped_folder_and_one_without_its_guard_are_refused(self):
         nodes = self.nodes
         nodes.stop("bordeaux")
