@@ -70,9 +70,9 @@ def is_order_taken(stage: Stage, control_id: str) -> bool:
     order = "\r".join([rf"MSH|^~\&|RIS|XYZ_RADIOLOGY|VIGIE|GARDE|20260101||ORM^O01|{control_id}|P|2.5.1",
                        "PID|1||123^^^X^PI||X^Y", "PV1|1|E", "ORC|NW|S1",
                        "OBR|1|S1||TDM^TDM^L" + "|" * 20 + "CT", ""])
-    with stage.net.connect("lyon", stage.port("lyon", "mesa-xyz-ris"), 10) as listener:
-        listener.sendall(b"\x0b" + order.encode() + b"\x1c\r")
-        return b"MSA|AA" in listener.recv(65536)
+    with stage.net.connect("lyon", stage.port("lyon", "mesa-xyz-ris"), 10) as connection:
+        connection.sendall(b"\x0b" + order.encode() + b"\x1c\r")
+        return b"MSA|AA" in connection.recv(65536)
 
 
 def order_is_refused(stage: Stage) -> None:
@@ -90,8 +90,8 @@ def hospital_speaks(stage: Stage) -> None:
 def frames_do_not_end(stage: Stage) -> None:
     """A hospital sends its messages without their end bytes."""
     for _ in range(3):
-        with stage.net.connect("lyon", stage.port("lyon", "mesa-xyz-ris"), 10) as listener:
-            listener.sendall(b"\x0bMSH|\r")
+        with stage.net.connect("lyon", stage.port("lyon", "mesa-xyz-ris"), 10) as connection:
+            connection.sendall(b"\x0bMSH|\r")
 
 
 def key_is_not_let_in(stage: Stage) -> dict[str, str]:

@@ -159,7 +159,7 @@ class Loader(unittest.TestLoader):
 
 
 def main():
-    """usage: NAME_test.py BUILD [--without-variants] [unittest's words]"""
+    """usage: NAME_test.py BUILD [--without-variants] [unittest arguments]"""
     global BIN, LEVEL
     BIN = os.path.join(os.path.abspath(sys.argv.pop(1)), "bin")
     LEVEL = 2  # a federation that is founded goes from 1 to the newest in one step

@@ -127,7 +127,7 @@ class WholeExam(Line):
 
 
 class Orders(Line):
-    """The cases share a node. Each has its own patient and order numbers."""
+    """The cases share a node, which one of them restarts. Each has its own patient and order numbers."""
 
     def test_sides_holds_and_replacements(self):
         luc = patient("52", "PERRIN^Luc")

@@ -116,7 +116,7 @@ class Installation(Monitored):
         super().install_monitoring(inventory, centre)
 
     def administer(self, *words: str) -> dict[str, str]:
-        """The verifier follows a change of keys only if a history has its reply."""
+        """The verifier needs the reply to each key change."""
         history = self.path("histories", f"administrator-{next(NUMBERS)}.jsonl")
         return self.ask("--history", history, *words, patience=50)
 

@@ -8,7 +8,7 @@ from .installation import QUIET_SECONDS, Installation
 from .users import Reader, Record, Scanner, Shift, User, Work
 
 REPORTS = "Hospital's reports (MLLP)"
-#: The work that a user held when the centre was lost, and one that it began afterwards.
+#: One item that was pending at the outage, and one that started during it.
 WORK_DURING_OUTAGE_MIN = 2
 
 

@@ -233,13 +233,11 @@ export function placeName(name: string | undefined) {
   const given = displayNames.get(name ?? '');
   if (given) return given;
   if (!name || name !== name.toLowerCase()) return name || '';
-  const spell = (translations: string, i: number) => {
-    if (/^(ch|chu|chr|chru|chi|chs|ghu?|ght|hia|hcl|ap|hp|hm|ris|dpi|pacs)$/.test(translations))
-      return translations.toUpperCase();
-    if (i > 0 && /^(de|du|des|la|le|les|sur|en|et)$/.test(translations)) return translations;
-    return translations === 'hopital'
-      ? 'Hôpital'
-      : translations.charAt(0).toUpperCase() + translations.slice(1);
+  const spell = (word: string, i: number) => {
+    if (/^(ch|chu|chr|chru|chi|chs|ghu?|ght|hia|hcl|ap|hp|hm|ris|dpi|pacs)$/.test(word))
+      return word.toUpperCase();
+    if (i > 0 && /^(de|du|des|la|le|les|sur|en|et)$/.test(word)) return word;
+    return word === 'hopital' ? 'Hôpital' : word.charAt(0).toUpperCase() + word.slice(1);
   };
   return name.split('-').map(spell).join(' ');
 }
