@@ -116,10 +116,11 @@ class ReturnRig final : public DirectedRig, private Target {
   }
 
   Centre& lone = cluster.centre(lone_site_of(cluster.options));
+  bool may_replay = true;
 
  private:
   void on_event(std::uint32_t, std::uint64_t) override {
-    listener_.replay();
+    if (may_replay) listener_.replay();
     const bool is_down = flaps_since_ && (now() - flaps_since_) % minute >= 54 * second;
     if (std::exchange(is_down_, is_down) != is_down) isolate(lone.site, is_down);
     cluster.world.at(now() + 250 * ms, *this, 0);
@@ -182,15 +183,17 @@ Outcome replay_to_thin_leader(const Options& options) {
   rig.send(request);
   rig.work_alone();
   rig.change_side(request);
+  rig.may_replay = false;
   rig.come_back();
   if (!rig.is_ok()) return rig.finish({});
   Centre& leader = rig.cluster.centre(rig.cluster.leader());
   const Term term = rig.host(leader.site).replica().term();
   rig.cluster.network.throttle(leader.site, line_bits_per_second * (options.sites - 1) / 2, 0);
   for (int i = 0; i < orders; ++i) leader.propose(rig.order(order_bytes), [](const Answer&) {});
+  rig.may_replay = true;
   const Time took = rig.await_change_of_side(request.key, 2 * bits * second / line_bits_per_second);
   rig.require(took > replay_within || rig.host(leader.site).replica().term() > term,
-              "neither did the backlog delay the change, nor was the leader replaced");
+              "the backlog did not delay the change, and the leader was not replaced");
   return rig.finish("change_after=" + seconds_text(took));
 }
 
