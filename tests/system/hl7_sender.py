@@ -5,6 +5,8 @@ import random
 import re
 import socket
 import time
+import zlib
+from datetime import date, timedelta
 
 from federation import Federation, Trouble
 
@@ -48,8 +50,10 @@ class Sender:
     def frame(self, patient: str, segments: list[str], kind: str = "ORM^O01") -> bytes:
         header = (f"MSH|^~\\&|RIS|{self.facility}|VIGIE|GARDE|{time.strftime('%Y%m%d%H%M%S')}||{kind}|"
                   f"{new_number()}|P|2.5.1")
+        # The node plans an order again when an exam with the same birth date changes meanwhile.
+        born = date(1930, 1, 1) + timedelta(zlib.crc32(patient.encode()) % 25_000)
         identity = segment("PID", {3: f"{patient}^^^{self.facility}^PI", 5: f"ESSAI^{patient}",
-                                   7: "19700101", 8: "F"})
+                                   7: f"{born:%Y%m%d}", 8: "F"})
         return ("\x0b" + "\r".join([header, identity, *segments]) + "\r\x1c\r").encode()
 
     def send(self, patient: str, segments: list[str], seconds: float = 60,
