@@ -59,7 +59,7 @@ TEST(KeyDates, AKeyThatEndsIsTurnedAwayAndItsSessionEndsWithTheLease) {
   const std::size_t before = d.c.at(entry_centre).key_turns;
   const UtcTime end = d.c.host(entry_centre).directory().key(room::test::key_of(p_anne))->until;
   d.c.require([&] { return d.c.now().utc >= end + 2_s; }, 5_min);
-  EXPECT_EQ(d.c.at(entry_centre).key_turns, before + 1) << "whoever keeps the door is told, once";
+  EXPECT_EQ(d.c.at(entry_centre).key_turns, before + 1) << "the listener is notified once";
   EXPECT_EQ(d.c.at(entry_centre).subscribed.back().wish.desk, Desk::none);
   anne.renew(2);
   d.c.require([&] { return !anne.acks(2).empty(); });
