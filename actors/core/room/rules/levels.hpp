@@ -280,5 +280,7 @@ constexpr bool keeps_hospitals_served(Level level) { return level >= Level{11}; 
 constexpr bool acknowledges_new_text(Level level) { return level >= Level{11}; }
 /// A protocol is given with a checklist, and the directory lists its procedure codes.
 constexpr bool keeps_protocol_details(Level level) { return level >= Level{11}; }
+/// A call or form that arrived before an outage was detected is also checked for duplicates.
+constexpr bool finds_twins_before_cut(Level level) { return level >= Level{11}; }
 
 }  // namespace vigie::room::levels

@@ -42,6 +42,8 @@ bool report_twins(Context& ctx, Exam& exam, const std::vector<TwinCandidate>& tw
 void remember_for_twins(Context& ctx, const Exam& exam);
 /// The exam has its written order now, so no other exam is suspected of being that.
 void forget_twins(Context& ctx, const Exam& exam);
+/// Compares the calls and forms that may have arrived between the cut and its detection.
+void note_start_of_cut(Context& ctx);
 void note_end_of_cut(Context& ctx);
 
 }  // namespace vigie::room

@@ -138,6 +138,37 @@ TEST_F(TwinCases, ACallThatIsEnteredAfterTheImportIsNoticed) {
   EXPECT_EQ(tasks(), 1);
 }
 
+TEST_F(TwinCases, ADuplicateFromJustBeforeTheCutIsDetectedGetsOneTask) {
+  for (const Way way : {Way::form, Way::phone, Way::phone_with_name, Way::phone_unnamed}) {
+    for (const bool is_order_first : {true, false}) {
+      TwinRooms rooms;
+      rooms.enter(rooms.shared, rooms.request(is_order_first ? Way::written : way));
+      rooms.enter(rooms.shared, rooms.request(is_order_first ? way : Way::written));
+      rooms.shared.wait(20_s);
+      rooms.cut();
+      EXPECT_EQ(rooms.tasks(), 1) << static_cast<int>(way) << ' ' << is_order_first;
+    }
+  }
+}
+
+TEST_F(TwinCases, ACutOpensNoTaskForAnEarlierCallOrAnotherPatient) {
+  enter(shared, request(Way::written));
+  enter(shared, request(Way::phone));
+  shared.wait(6_min);
+  enter(shared, request(Way::phone, true));
+  cut();
+  EXPECT_EQ(tasks(), 0);
+}
+
+TEST_F(TwinCases, ASecondCutKeepsTheVerdictsOfTheFirst) {
+  enter(shared, request(Way::written));
+  cut();
+  enter(shared, request(Way::phone_with_name, true));
+  cut(false);
+  cut();
+  EXPECT_EQ(tasks(), 0);
+}
+
 TEST_F(TwinCases, EveryCallThatAnImportedReportMayRepeatGetsTheTask) {
   cut();
   Night& alone = open();

@@ -66,6 +66,7 @@ Answer on_site_contact(Context& ctx, const SiteContact& command) {
   Event& event = announce(ctx, EventKind::site_unreachable);
   event.site = command.site;
   leave_door(ctx, command.site);
+  if (lost.size() == 1) note_start_of_cut(ctx);
   return {};
 }
 

@@ -17,16 +17,22 @@ namespace {
 
 /// Hospitals still phone and resend for a while after a cut.
 constexpr Millis cut_aftermath = 1_h;
+/// Longer than an election and the detection of a cut, with the slowest timing settings.
+constexpr Millis cut_detection_max = 5_min;
 /// How long after an order a call or a form may repeat it, and how long after a phoned exam has
 /// closed any similar order is suspected.
 constexpr Millis twin_wait = 24_h;
 /// The same for a repeat on weaker evidence: without a patient number, or under a new order number.
 constexpr Millis weak_twin_wait = 2_h;
 
+bool is_near_past_cut(const State& state, FedTime received_at) {
+  const FedTime ended_at = state.scalars().cut_ended_at;
+  return ended_at && received_at < ended_at + cut_aftermath;
+}
+
 bool is_near_cut(const State& state, FedTime received_at) {
-  const Scalars& scalars = state.scalars();
-  return state.local_room() || !scalars.unreachable.empty() ||
-         (scalars.cut_ended_at && received_at < scalars.cut_ended_at + cut_aftermath);
+  return state.local_room() || !state.scalars().unreachable.empty() ||
+         is_near_past_cut(state, received_at);
 }
 
 /// From the most formal.
@@ -200,6 +206,10 @@ bool names_twin(const Note& note) {
   return note.event == static_cast<std::uint8_t>(EventKind::task_opened);
 }
 
+bool was_suspected(const Context& ctx, const Exam& exam, ExamId twin) {
+  return std::ranges::count(exam.notes, exam_number(ctx.directory(), twin), &Note::text) > 0;
+}
+
 void suspect_twin(Context& ctx, Exam& exam, ExamId twin) {
   note(ctx, exam, EventKind::task_opened, exam_number(ctx.directory(), twin));
   open_task(ctx, exam, TaskKind::phoned_before, ctx.rules().task);
@@ -243,8 +253,7 @@ std::vector<TwinCandidate> twins_of(const State& state, const Exam& exam,
 
 bool report_twins(Context& ctx, Exam& exam, const std::vector<TwinCandidate>& twins) {
   for (const TwinCandidate& twin : twins) {
-    const std::string number = exam_number(ctx.directory(), twin.exam);
-    if (std::ranges::count(exam.notes, number, &Note::text) > 0) continue;  // by its local room
+    if (was_suspected(ctx, exam, twin.exam)) continue;  // by its local room, or before a cut
     const Exam* other = ctx.state.exams().find(twin.exam);
     if (is_open(exam)) {
       suspect_twin(ctx, exam, twin.exam);
@@ -252,7 +261,7 @@ bool report_twins(Context& ctx, Exam& exam, const std::vector<TwinCandidate>& tw
       suspect_twin(ctx, ctx.state.edit_exam(twin.exam), exam.id);
     } else {
       open_conflict(ctx, exam,
-                    "peut-être le même examen que " + number +
+                    "peut-être le même examen que " + exam_number(ctx.directory(), twin.exam) +
                         " : comparer les deux comptes rendus et appeler l'hôpital");
     }
   }
@@ -294,6 +303,21 @@ void forget_twins(Context& ctx, const Exam& exam) {
     std::erase_if(other.notes, is_settled);
     if (std::ranges::none_of(other.notes, names_twin))
       close_task(ctx, other, TaskKind::phoned_before);
+  }
+}
+
+void note_start_of_cut(Context& ctx) {
+  if (!levels::finds_twins_before_cut(ctx.level()) || ctx.state.local_room()) return;
+  for (const ExamId id : std::set(ctx.state.entered_by_hand())) {
+    const Exam& exam = *ctx.state.exams().find(id);
+    const bool was_compared = is_local_exam(id) || is_near_past_cut(ctx.state, exam.received_at);
+    if (was_compared || ctx.at - exam.received_at > cut_detection_max) continue;
+    std::vector<TwinCandidate> twins = twins_of(ctx.state, exam);
+    std::erase_if(twins, [&](const TwinCandidate& twin) {
+      const Exam* other = ctx.state.exams().find(twin.exam);
+      return other && was_suspected(ctx, *other, id);
+    });
+    if (!twins.empty()) report_twins(ctx, ctx.state.edit_exam(id), twins);
   }
 }
 
