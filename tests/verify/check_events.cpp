@@ -62,7 +62,7 @@ std::vector<std::string_view> makers_of(EventKind kind) {
     case EventKind::exam_imported:
       return {"import_exams"};
     case EventKind::change_acked:
-      return {"ack_change"};
+      return {"ack_change", "close_task", "revise_protocol"};
     case EventKind::order_refused:
       return {"note_refused_order"};
     case EventKind::resend_needed:
@@ -74,7 +74,9 @@ std::vector<std::string_view> makers_of(EventKind kind) {
     case EventKind::session_attached:
       return {"attach"};
     case EventKind::directory_applied:
-      return {"apply_directory", "change_site", "publish_roster"};
+      return {"apply_directory",   "change_site",      "publish_roster", "set_shift",
+              "change_key",        "rotate_key",       "move_site",      "retire_person",
+              "accept_invitation", "clock_correction", "set_level",      "found_local_room"};
     case EventKind::read_declined:
       return {"decline_offer"};
     default:
