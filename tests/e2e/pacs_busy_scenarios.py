@@ -20,14 +20,27 @@ HEAT_MAP = {"SOPClassUID": uid.SecondaryCaptureImageStorage, "Modality": "OT", "
             "series": 900, "sender": "Triage SA"}
 
 
+def is_offered_with_warning(exam: str, study: str) -> Steps:
+    detail = yield exam, waits("study_offered", linked=[], offered=[study])
+    assert detail["candidate_studies"][0]["misfit"] == "unknown_hospital", detail
+
+
+def gets_later_slices(case: Any, exam: str, own: str) -> Steps:
+    """The study's first series names no hospital."""
+    if case.test.reports_only_first_sender():
+        yield from is_offered_with_warning(exam, own)
+        case.regulate(f"rattacher {exam} {own} vu avec le manipulateur")
+    yield exam, ready(3, linked=[own])
+
+
 @OF_SENDERS.append
 def slices_between_series_of_no_hospital(case: Any) -> Steps:
-    """Orthanc describes a study by its first instance over C-FIND, and by its last over QIDO-RS."""
+    """Orthanc 1.10 describes a study by its first instance over C-FIND, and by its last over QIDO-RS."""
     exam = case.order()
     case.send(1, **HEAT_MAP)
     own = case.send(3)
     case.send(1, **DOSE)
-    yield exam, ready(3, linked=[own])
+    yield from gets_later_slices(case, exam, own)
 
 
 @LONG.append
@@ -36,7 +49,7 @@ def the_same_in_reverse_and_before_the_order(case: Any) -> Steps:
     own = case.send(3)
     case.send(1, **HEAT_MAP)
     yield SETTLED
-    yield case.order(), ready(3, linked=[own])
+    yield from gets_later_slices(case, case.order(), own)
 
 
 @LONG.append
@@ -44,7 +57,7 @@ def dose_report_long_before_the_slices(case: Any) -> Steps:
     exam = case.order()
     case.send(1, **DOSE)
     yield SETTLED
-    yield exam, ready(3, linked=[case.send(3)])
+    yield from gets_later_slices(case, exam, case.send(3))
 
 
 def stays_ready(case: Any, **added: Any) -> Steps:
@@ -79,8 +92,20 @@ def study_of_no_hospital_is_offered_and_then_followed(case: Any) -> Steps:
 def neighbour_with_the_same_numbers(case: Any) -> Steps:
     exam = case.order()
     case.send(1, **HEAT_MAP)
-    case.send(sender=NEIGHBOUR)
+    study = case.send(sender=NEIGHBOUR)
     case.send(1, **DOSE)
+    yield SETTLED
+    if case.test.reports_only_first_sender():
+        yield from is_offered_with_warning(exam, study)
+    else:
+        yield exam, waits(linked=[], offered=[])
+
+
+@OF_SENDERS.append
+def neighbour_whose_slices_come_first(case: Any) -> Steps:
+    exam = case.order()
+    case.send(sender=NEIGHBOUR)
+    case.send(1, **HEAT_MAP)
     yield SETTLED
     yield exam, waits(linked=[], offered=[])
 
@@ -98,7 +123,10 @@ def series_of_two_hospitals(case: Any) -> Steps:
     own = case.send()
     case.send(series=3, sender=NEIGHBOUR)
     case.store()
-    yield case.order(), {"is_ready": False, "linked": [], "offered": [own]}
+    if case.test.reports_only_first_sender():
+        yield case.order(), ready(4, linked=[own])
+    else:
+        yield case.order(), {"is_ready": False, "linked": [], "offered": [own]}
 
 
 @LONG.append

@@ -23,6 +23,18 @@ KEYWORDS = {"issuers": "IssuerOfPatientID", "institutions": "InstitutionName"}
 PATIENT_DATA = r"LEBŒUF|TIERS|IPP\d|" + BIRTH_DATE
 
 
+def returns_series_institutions(orthanc: Orthanc, folder: str) -> bool:
+    """Orthanc 1.12 answers every search with the institution of the study's first instance."""
+    study, folder = new_study(), tempfile.mkdtemp(dir=folder)
+    for series in (1, 2):
+        write_headers(folder, study, 1, series, InstitutionName=f"CH {series}")
+    orthanc.store(folder)
+    uid = orthanc.ask(f"dicom-web/studies?AccessionNumber={study.accession}")[0]["0020000D"]["Value"][0]
+    rows = orthanc.ask(f"dicom-web/studies/{uid}/series?includefield=00080080,00080008")
+    orthanc.delete(uid)
+    return rows[0]["00080080"] != rows[1]["00080080"]
+
+
 class BusyCase(Case):
     def order(self, accession: str | None = None, **more: Any) -> str:
         self.exam = super().order(accession, **more)
@@ -60,6 +72,7 @@ class Busy(demo.Case):
         cls.orthanc.start("--verbose-http", "--verbose-dicom", LimitFindResults=100, LimitFindInstances=100)
         # The gateways count every study of their own hospitals, which takes time.
         fill(cls.orthanc, cls.STUDIES, [*ISSUERS.values(), *[NEIGHBOUR] * (0 if cls.IS_LONG else 48)])
+        cls.has_series_institutions = returns_series_institutions(cls.orthanc, host.folder)
 
     def setUp(self) -> None:
         self.service, self.unsent = Service("lyon"), []
@@ -74,6 +87,9 @@ class Busy(demo.Case):
 
     def sent_by(self, sender: str | None) -> dict[str, str | None]:
         return {"IssuerOfPatientID": None, KEYWORDS[self.key]: sender}
+
+    def reports_only_first_sender(self) -> bool:
+        return self.key == "institutions" and not self.has_series_institutions
 
     def start_gateways(self, **hospital: Any) -> None:
         accesses, self.gateways = ({"url": self.orthanc.dicomweb}, self.orthanc.cfind), []
