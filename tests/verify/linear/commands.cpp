@@ -125,8 +125,7 @@ void Commands::authorise() {
   if (!m.directory_.keys.empty()) {
     const Key* key = m.directory_.key(p.key);
     const Person* person = m.directory_.person(s.person);
-    // A command that the model did not follow may have added the key.
-    const auto is_good = key || m.directory_followed_ ? m.is_good(key) : Model::Sure::perhaps;
+    const auto is_good = m.is_good(key);
     must(is_good != Model::Sure::no, {E::unknown_key, E::unauthorised}, "wrong_answer",
          "the key may do nothing");
     may(is_good == Model::Sure::perhaps, {E::unknown_key, E::unauthorised});
