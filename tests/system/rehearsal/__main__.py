@@ -23,7 +23,10 @@ from .users import POLL_SECONDS, Hospital, PythonReader, Scanner, Shift, User
 TIMEOUT = 240  # seconds; only a hang reaches it
 #: Longer than Alertmanager's group_interval, after which it would repeat or resolve a page by mistake.
 AFTER_PAGE_SECONDS = 65
-QUERY_LOOP_LEAD_SECONDS = 5
+#: Before the held commands leave: when the query loop starts and people click, and when replies stop.
+LEAD_SECONDS, CUT_LEAD_SECONDS = 5, 0.3
+#: From the commands to the kill: enough for a commit, and too short for any client to fail over.
+IN_FLIGHT_SECONDS = 1
 STARTED_AT = time.monotonic()
 
 
@@ -49,17 +52,16 @@ class Rehearsal:
             remaining.remove(site)
             shifts.append(Shift(self.centres, site))
             self.play(shifts[-1])
-        print(f"\n{Results(self.centres, shifts).table()}\n", flush=True)
+            print(f"\n{Results(self.centres, shifts).table()}\n", flush=True)
         self.centres.verify()
         self.centres.verify_journals()
 
     def play(self, shift: Shift) -> None:
         with contextlib.ExitStack() as sessions:
             self.start_users(shift, sessions)
-            loss_at = self.prepare_work()
-            self.wait_for_time(loss_at - QUERY_LOOP_LEAD_SECONDS)
+            shift.lost_at = self.prepare_work()
+            self.wait_for_time(shift.lost_at - LEAD_SECONDS)
             with self.centres.query_loop(failover_order(shift.site)[1]):
-                self.wait_for_time(loss_at)
                 self.lose_centre(shift)
                 self.expect_page(shift)
                 shift.repaired_at = time.time()
@@ -86,14 +88,18 @@ class Rehearsal:
         scanner = next(user for user in self.users if isinstance(user, Scanner))
         scanner.may_send.set()
         self.wait("the scanner", lambda: len(scanner.done) > scanner.sends_before_outage)
-        return scanner.done[-1].confirmed_at + QUIET_SECONDS - POLL_SECONDS
+        return scanner.done[-1].confirmed_at + QUIET_SECONDS - POLL_SECONDS - IN_FLIGHT_SECONDS
 
     def lose_centre(self, shift: Shift) -> None:
         role = "the leader" if self.centres.is_leader(shift.site) else "a follower"
-        shift.lost_at = time.time()
-        self.centres.lose(shift.site)
         for user in self.users:
             user.may_send.set()
+        self.wait_for_time(shift.lost_at - CUT_LEAD_SECONDS)
+        self.centres.net.cut_one_way(shift.site, OFFICE)
+        self.wait_for_time(shift.lost_at + IN_FLIGHT_SECONDS)
+        shift.killed_at = time.time()
+        self.centres.lose(shift.site)
+        shift.is_killed.set()
         log(f"{shift.site}, {role}, is lost")
 
     def expect_page(self, shift: Shift) -> None:
@@ -122,7 +128,8 @@ class Rehearsal:
         self.wait("the users to stop", lambda: not any(user.is_alive() for user in users))
 
     def wait_for_time(self, end: float) -> None:
-        self.wait("time to pass", lambda: time.time() >= end)
+        self.wait("time to pass", lambda: time.time() >= end - 2 * POLL_SECONDS)
+        time.sleep(max(0.0, end - time.time()))
 
     def wait(self, what: str, condition: Callable[[], object]) -> None:
         def check() -> object:
@@ -143,7 +150,7 @@ def rehearse(centres: Installation, outages: int) -> None:
             Rehearsal(centres, cleanup).run(outages)
     except Trouble as trouble:
         centres.faults.append(str(trouble))
-    except Exception as error:
+    except BaseException as error:  # an interrupted run keeps its files too
         centres.faults.append(repr(error))
         raise
     finally:
@@ -163,7 +170,7 @@ def main(bin_dir: str, outages: str) -> int:
         return os.EX_SOFTWARE
     log(f"installing three centres in {folder}")
     rehearse(centres, int(outages))
-    log("\n  ".join([f"FAILED, see {folder}:", *centres.faults]) if centres.faults
+    log("\n  ".join([f"FAILED, see {folder}:", *dict.fromkeys(centres.faults)]) if centres.faults
         else "passed: nothing was lost, and each outage paged once")
     return 1 if centres.faults else 0
 

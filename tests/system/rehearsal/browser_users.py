@@ -8,13 +8,22 @@ from typing import Any
 
 import board_failover_test as screens
 from failover_rig import Tab
+from federation.board import Refused
 from federation.browser import Browser
 from pacs_rig import NUMBERS
 from selenium.common.exceptions import ElementClickInterceptedException, StaleElementReferenceException
 
+from .installation import failover_order
 from .users import Reader, Record, Shift, User, Work
 
 CLICK_SECONDS = 1  # between two clicks
+#: A page makes queries between a click and its command. They need their replies, so only the command waits.
+DELAY_COMMAND = """const [until] = arguments, send = window.fetch;
+    window.fetch = async (url, options) => {
+      if (/v1.(requests|commands.(accept|sign))([?]|$)/.test(url) && Date.now() < until)
+        await new Promise((resolve) => setTimeout(resolve, until - Date.now()));
+      return send(url, options);
+    }"""
 
 
 class BrowserUser(User):
@@ -31,6 +40,10 @@ class BrowserUser(User):
 
     def close(self) -> None:
         self.page.end()
+
+    def delay_held_work(self) -> float:
+        self.page.run(DELAY_COMMAND, self.shift.lost_at * 1000)
+        return self.shift.lost_at
 
     def exam_in(self, selector: str) -> str:
         return self.page.run("return document.querySelector(arguments[0])?.dataset.exam ?? ''", selector)
@@ -56,7 +69,7 @@ class BrowserUser(User):
 class Requester(BrowserUser):
     """At a hospital that has no PACS."""
     kind, person, screen_type, pause_seconds = "Requester (Chromium)", 502, screens.Requester, 60
-    creates_exams = True
+    creates_exams, event = True, "RequestSubmitted"
 
     def work(self) -> None:
         self.screen.begin()
@@ -73,23 +86,32 @@ class Requester(BrowserUser):
 
 class Regulator(BrowserUser):
     kind, person, screen_type = "Regulator (Chromium)", 201, screens.Regulator
-    sends_before_outage = 3
+    sends_before_outage, event = 3, "ProtocolAssigned"
 
     def claimed(self) -> str:
         return self.exam_in(".reg-taken")
+
+    def is_decided(self, exam: str) -> bool:
+        """A decision whose reply was lost shows as a lost claim. Closes it if the record has a protocol."""
+        if self.tab.text(".reg-lost"):
+            board = self.centres.assistant(failover_order(self.shift.site)[-1])
+            with contextlib.suppress(Refused):  # during an election
+                if board.ask("exams/" + exam).get("protocol"):
+                    self.page.run("document.querySelector('.reg-lost button')?.click()")
+        return self.claimed() != exam
 
     def work(self) -> None:
         if self.exam_in(".reg-item"):
             exam = self.timed(lambda: self.press_until("Prendre la plus urgente", self.claimed))
             text = f"Os, {exam}"
             self.screen.write("Consignes", text)
-            self.submit(text, lambda: self.press_until("Accepter", lambda: self.claimed() != exam), exam)
+            self.submit(text, lambda: self.press_until("Accepter", lambda: self.is_decided(exam)), exam)
             self.shift.regulated.append(exam)
             self.timed(lambda: self.tab.wait("the queue to follow",
                                              lambda: not self.exam_in(f".reg-item[data-exam={exam}]")))
 
     def is_intact(self, work: Work, record: Record) -> bool:
-        return bool(record["protocol"]) and record["instructions"] == work.content
+        return bool(record.get("protocol")) and record.get("instructions") == work.content
 
 
 class BrowserReader(BrowserUser, Reader):

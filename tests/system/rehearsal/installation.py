@@ -6,6 +6,7 @@ import json
 import os
 import shlex
 import time
+import urllib.request
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
@@ -116,7 +117,7 @@ class Installation(Monitored):
         super().install_monitoring(inventory, centre)
 
     def administer(self, *words: str) -> dict[str, str]:
-        """The verifier needs the reply to each key change."""
+        """Records the reply for the verifier."""
         history = self.path("histories", f"administrator-{next(NUMBERS)}.jsonl")
         return self.ask("--history", history, *words, patience=50)
 
@@ -154,6 +155,14 @@ class Installation(Monitored):
         for program in self.programs_at(site):
             self.restart(program, site)
         wait_until(f"{site} to be in service", lambda: self.is_ready(site), TIMEOUT, every=0.5)
+        wait_until(f"the board of {site}", lambda: self.is_board_ready(site), TIMEOUT, every=0.5)
+
+    def is_board_ready(self, site: str) -> bool:
+        try:
+            with urllib.request.urlopen(self.board_url(site) + "/readyz", timeout=10) as reply:
+                return bool(json.load(reply)["has_leader"])
+        except OSError:
+            return False
 
     @contextlib.contextmanager
     def query_loop(self, site: str) -> Iterator[None]:
@@ -180,5 +189,7 @@ class Installation(Monitored):
         stop(self.running.pop("events"))
         stop(*(node.process for node in self.nodes.values()))
         verdict = self.evidence.verify()
+        for note in verdict["notes"]:
+            self.announce(f"ops/verify: {note}")
         self.announce(f"ops/verify: no violation in {verdict['entries']:,} log entries and "
                       f"{verdict['reports_delivered']} reports")

@@ -35,7 +35,22 @@ class Results:
         for shift in shifts:
             self.add_shift(shift)
             exams -= shift.exams()
+        self.check_work_in_flight(shifts[-1])
         centres.faults += [f"{exam} is a duplicate: no sender knows it" for exam in exams]
+
+    def check_work_in_flight(self, shift: Shift) -> None:
+        """The centre's users all awaited a reply at the kill, some for a command that was committed."""
+        committed = []
+        for user in (user for user in shift.users if user.event):
+            work = user.done[user.sends_before_outage]
+            if not work.sent_at < shift.killed_at < work.confirmed_at:
+                self.centres.faults.append(f"{user.name}: no work in flight when {shift.site} was killed")
+            elif any(row["event"] == user.event and unix_time(row["at"]) < shift.killed_at
+                     for row in self.records.get(work.exam, {}).get("timeline", ())):
+                committed.append(user.name)
+        self.centres.announce(f"committed but unanswered at the kill: {', '.join(committed) or 'nothing'}")
+        if not committed:
+            self.centres.faults.append(f"no committed command lost its reply at {shift.site}")
 
     def add_shift(self, shift: Shift) -> None:
         for user in shift.users:

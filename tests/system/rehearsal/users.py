@@ -33,7 +33,9 @@ class Shift:
         self.studies: dict[str, Study] = {}  # of the acknowledged orders, by exam
         self.regulated: list[str] = []
         self.users: list[User] = []
-        self.lost_at = self.repaired_at = float("inf")
+        #: From `lost_at`, the centre still commits its users' commands, but its replies are dropped.
+        self.lost_at = self.killed_at = self.repaired_at = float("inf")
+        self.is_killed = threading.Event()
 
     def exams(self) -> set[str]:
         return {work.exam for user in self.users if user.creates_exams for work in user.done}
@@ -48,6 +50,8 @@ class User(threading.Thread):
     pause_seconds = POLL_SECONDS
     #: One exam for each user further down the workflow. It then holds its next work until `may_send`.
     sends_before_outage = 0
+    #: The event that its work adds to an exam's timeline. Empty if it does not send to the lost centre.
+    event = ""
 
     def __init__(self, shift: Shift):
         super().__init__(name=self.kind, daemon=True)
@@ -78,12 +82,19 @@ class User(threading.Thread):
         self.longest_wait = max(self.longest_wait, time.monotonic() - began)
         return result
 
+    def delay_held_work(self) -> float:
+        """Keeps the next command back until the outage. @return When it leaves."""
+        time.sleep(max(0.0, self.shift.lost_at - time.time()))
+        return time.time()
+
     def submit(self, content: str, send: Callable[[], Any], exam: str = "") -> str:
         """@param exam Empty for a new exam, whose number send() returns."""
+        sent_at = time.time()
         if len(self.done) == self.sends_before_outage:
             self.is_holding = True
             self.may_send.wait()
-        sent_at, result = time.time(), self.timed(send)
+            sent_at = self.delay_held_work()
+        result = send()
         self.done.append(Work(exam or result, content, sent_at, time.time()))
         return self.done[-1].exam
 
@@ -95,7 +106,16 @@ class Hospital(User):
     def __init__(self, shift: Shift, name: str, balancer: Balancer):
         super().__init__(shift)
         self.name, self.balancer = name, balancer
-        self.sends_before_outage = 4 if name == HOSPITALS[shift.site] else 0
+        if name == HOSPITALS[shift.site]:
+            self.sends_before_outage, self.event = 4, "RequestSubmitted"
+        if balancer.connection:  # an earlier outage may have moved it from its home centre
+            balancer.connection.close()
+            balancer.connection = None
+
+    def delay_held_work(self) -> float:
+        if not self.event:  # at a surviving centre, the order must meet the election
+            self.shift.is_killed.wait()
+        return super().delay_held_work()
 
     def work(self) -> None:
         study = new_study(issuer=self.name)
@@ -117,6 +137,9 @@ class Scanner(User):
     """Sends the images of each regulated order to the PACS. Requests by form get none."""
     kind, sends_before_outage = "Images (Orthanc)", 2
 
+    def delay_held_work(self) -> float:
+        return time.time()  # this study sets the time of the outage
+
     def work(self) -> None:
         scanned = {work.exam for work in self.done}
         for exam in self.shift.regulated:
@@ -131,6 +154,8 @@ class Scanner(User):
 
 
 class Reader(User):
+    event = "ReportValidated"
+
     @staticmethod
     def report_for(exam: str) -> str:
         return f"CONCLUSION : {exam} normal"
