@@ -12,7 +12,7 @@ sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 
 EXAMPLE = Path(__file__).resolve().parents[1] / "released/sdk/example-04089d81.tar.xz"
-RELEASED_VERSIONS = ("0.1", "0.1.0", "0.2", "0.2.0")
+RELEASED_VERSIONS = ("0.1", "0.1.0", "0.2", "0.2.0", "0.3", "0.3.0")
 RELEASED_TYPES = """area assert assessment calendar command directory event exam exam_command exam_message
     guard_command ids imaging_command limits local_command memo person privacy_command reason result roster
     set study time wire""".split()
