@@ -87,9 +87,9 @@ struct LateText {
   std::string former_payload = {};         ///< with `is_in_order`: the payload without that text
   std::vector<std::uint64_t> hashes = {};  ///< of answers and messages
   bool is_only_change = false;             ///< ExamFlag::unacked_change has no other cause
-  LogIndex since = {};                     ///< the entry that first asked for the acknowledgement
-  FedTime refer_at = {};                   ///< when the room next checks for a technologist
-  bool is_referred = false;                ///< closing the task review_change acknowledges it
+  bool is_ack_requested = false;
+  FedTime refer_at = {};     ///< when the room next checks for a technologist
+  bool is_referred = false;  ///< closing the task review_change acknowledges it
   bool operator==(const LateText&) const = default;
 };
 

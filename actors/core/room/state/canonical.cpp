@@ -38,7 +38,7 @@ void fields(F&& f, T& x) {
 }
 template <class F, Is<LateText> T>
 void fields(F&& f, T& x) {
-  f(x.is_in_order, x.former_payload, x.hashes, x.is_only_change, x.since, x.refer_at,
+  f(x.is_in_order, x.former_payload, x.hashes, x.is_only_change, x.is_ack_requested, x.refer_at,
     x.is_referred);
 }
 template <class F, Is<Checklist> T>

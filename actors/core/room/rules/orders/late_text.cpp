@@ -71,7 +71,7 @@ void refer_text(Context& ctx, Exam& exam) {
 
 void end_referral(Context& ctx, Exam& exam) {
   const bool has_own_task = is_text_review(exam, TaskKind::review_change);
-  exam.late_text.since = {};
+  exam.late_text.is_ack_requested = false;
   exam.late_text.refer_at = {};
   exam.late_text.is_referred = false;
   if (has_own_task) close_task(ctx, exam, TaskKind::review_change);
@@ -96,8 +96,8 @@ void require_text_ack(Context& ctx, Exam& exam) {
 
 void schedule_referral(Context& ctx, Exam& exam, bool has_more) {
   LateText& late = exam.late_text;
-  if (late.since && !has_more) return;
-  if (!late.since) late.since = ctx.index;
+  if (late.is_ack_requested && !has_more) return;
+  late.is_ack_requested = true;
   // The review of a stop shows the text that is pending with it.
   if (!late.is_only_change && has_new_stop(ctx, exam)) return;
   if (late.is_referred) return refer_text(ctx, exam);
