@@ -1,7 +1,7 @@
 # Vigie's modules in dependency order (ARCHITECTURE.md). A module can include only the modules that it
 # declares, and these must be declared above it; ops/cmake/VigieModule.cmake enforces both rules.
 cmake_minimum_required(VERSION 3.25)
-project(vigie VERSION 0.2.0 LANGUAGES C CXX ASM)
+project(vigie VERSION 0.3.0 LANGUAGES C CXX ASM)
 
 set(VIGIE_SANITIZE "" CACHE STRING "Sanitizers to build with, as for -fsanitize=")
 set_property(GLOBAL PROPERTY GLOBAL_DEPENDS_NO_CYCLES ON)
