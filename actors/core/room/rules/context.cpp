@@ -33,6 +33,8 @@ void add_to_timeline(Exam& exam, const TimelineItem& item) {
   constexpr std::ptrdiff_t beginning = limits::timeline_count / 4;
   auto& timeline = exam.timeline;
   if (timeline.size() == limits::timeline_count) timeline.erase(timeline.begin() + beginning);
+  constexpr std::size_t usual_min = 8;
+  timeline.reserve(usual_min);
   timeline.push_back(item);
 }
 

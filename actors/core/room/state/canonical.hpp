@@ -6,6 +6,7 @@
 // never changes: a new field becomes a tail (ops/docs/decisions/0015-how-stored-records-grow.md).
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <bit>
 #include <concepts>
@@ -287,7 +288,9 @@ class Writer {
   void operator()(const Ts&... xs) {
     static_assert((FixedBytes<Ts>::count + ... + 0) <= fields_max);
     if (room_.size - at_ < 2 * fields_max) grow(2 * fields_max);
-    (put_field(xs), ...);
+    char* to = room_.bytes.get() + at_;  // members would be read again after each byte is stored
+    ((to = put_field(to, xs)), ...);
+    at_ = static_cast<std::size_t>(to - room_.bytes.get());
   }
   /// Ends a record with the fields that later releases added, the oldest first. Empty tails at the
   /// end are left out, so a record that does not use them keeps its bytes.
@@ -352,13 +355,16 @@ class Writer {
   /// written between them leaves as much behind it.
   static constexpr std::size_t fields_max = 512;
 
+  /// @return The end of what it wrote.
   template <class T>
-  void put_field(const T& x) {
+  char* put_field(char* to, const T& x) {
     if constexpr (FixedBytes<T>::count > 0) {
-      std::memcpy(room_.bytes.get() + at_, &x, sizeof x);
-      at_ += sizeof x;
+      std::memcpy(to, &x, sizeof x);
+      return to + sizeof x;
     } else {
+      at_ = static_cast<std::size_t>(to - room_.bytes.get());
       put(x);
+      return room_.bytes.get() + at_;
     }
   }
   void append(const void* bytes, std::size_t size) {
@@ -366,7 +372,7 @@ class Writer {
     if (size > 0) std::memcpy(room_.bytes.get() + at_, bytes, size);
     at_ += size;
   }
-  void grow(std::size_t more) {
+  [[gnu::noinline]] void grow(std::size_t more) {
     Room larger{nullptr, 2 * room_.size + more};
     larger.bytes.reset(new char[larger.size]);
     if (at_ > 0) std::memcpy(larger.bytes.get(), room_.bytes.get(), at_);
@@ -476,7 +482,9 @@ class Reader {
     std::uint32_t size = 0;
     get(size);
     xs.clear();
-    if (size > in_.size() - at_) ok_ = false;  // every element takes a byte at least
+    if (size > in_.size() - at_) ok_ = false;   // every element takes a byte at least
+    constexpr std::uint32_t reserved_max = 64;  // the count may be damaged
+    if (ok_) xs.reserve(std::min(size, reserved_max));
     for (std::uint32_t i = 0; ok_ && i < size; ++i) get(xs.emplace_back());
   }
   template <class T>
