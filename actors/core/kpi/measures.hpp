@@ -7,8 +7,9 @@
 // is delivered or imported and not yet closed; of events, only the last few readings.
 #pragma once
 
+#include <absl/container/btree_set.h>
+
 #include <map>
-#include <set>
 #include <span>
 
 #include "actors/core/kpi/activity.hpp"
@@ -65,8 +66,8 @@ class Measures {
 
   Figures figures_;
   RecentReads recent_reads_;
-  std::map<SessionId, Seat> seats_;  ///< of live readers
-  std::set<ExamId> delivered_;       ///< and not yet closed: each counts once, whatever is added
+  std::map<SessionId, Seat> seats_;    ///< of live readers
+  absl::btree_set<ExamId> delivered_;  ///< and not yet closed: each counts once, whatever is added
   /// The room's exams that came from a local room, and whether their report has been counted. An
   /// exam can be imported several times.
   std::map<ExamId, bool> imported_;

@@ -18,7 +18,7 @@ std::set<ExamId> undelivered_exams(const room::State& state) {
     if (exams.insert(id).second && is_validated(id)) --validated;
   }
   // Failed deliveries have no index, but their exams stay VALIDATED.
-  const std::set<ExamId>& reported = state.reported();
+  const auto& reported = state.reported();
   for (auto id = reported.rbegin(); validated > 0 && id != reported.rend(); ++id) {
     if (is_validated(*id) && exams.insert(*id).second) --validated;
   }

@@ -198,7 +198,7 @@ class State {
   /// Whether more than `short_queue` exams are in this state.
   bool has_long_queue(ExamState state) const;
   /// Exams that are VALIDATED or DELIVERED.
-  const std::set<ExamId>& reported() const { return reported_; }
+  const absl::btree_set<ExamId>& reported() const { return reported_; }
   /// Exams for which is_urgent_without_images() holds.
   const std::set<ExamId>& urgent_without_images() const { return urgent_without_images_; }
   /// Exams whose patient had other numbers before.
@@ -312,7 +312,8 @@ class State {
   Finder by_patient_;
   Finder by_order_;
   std::set<std::pair<SessionId, ExamId>> claimed_;
-  std::set<ExamId> reported_, renumbered_, urgent_without_images_, entered_by_hand_;
+  absl::btree_set<ExamId> reported_;
+  std::set<ExamId> renumbered_, urgent_without_images_, entered_by_hand_;
   std::map<std::pair<PersonId, Role>, SessionId> by_person_;
   ByTime closed_orders_;
   ExamCounts counts_{};

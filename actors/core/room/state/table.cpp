@@ -31,13 +31,20 @@ void append_sized(std::string& out, const Write& write) {
   std::memcpy(out.data() + start, &size, sizeof size);
 }
 
+template <class Id>
+constexpr bool is_number = FixedBytes<Id>::count > 0;
+/// The tables with other keys are rarely used, and cache only their last record.
+template <class Id>
+constexpr std::size_t recent_count = is_number<Id> ? 2039 : 1;
+
 }  // namespace
 
 template <class Id, class Record>
-Table<Id, Record>::Table(std::size_t decoded_max) : decoded_max_(decoded_max) {}
+Table<Id, Record>::Table(std::size_t decoded_max)
+    : recent_(recent_count<Id>), decoded_max_(decoded_max) {}
 
 template <class Id, class Record>
-Table<Id, Record>::Table(Table&& other) noexcept {
+Table<Id, Record>::Table(Table&& other) noexcept : Table() {
   *this = std::move(other);
 }
 
@@ -47,7 +54,7 @@ Table<Id, Record>& Table<Id, Record>::operator=(Table&& other) noexcept {
   decoded_.swap(other.decoded_);
   std::swap(digest_, other.digest_);
   unhashed_.swap(other.unhashed_);
-  std::swap(last_, other.last_);
+  recent_.swap(other.recent_);
   std::swap(decoded_max_, other.decoded_max_);
   std::swap(layout_, other.layout_);
   edited_.swap(other.edited_);
@@ -62,9 +69,9 @@ Table<Id, Record>::~Table() = default;
 
 template <class Id, class Record>
 const Record* Table<Id, Record>::find(const Id& id) const {
-  if (last_ && last_->id == id) {
-    last_->is_used = true;
-    return &last_->record;
+  if (Decoded* recent = find_recent(id)) {
+    recent->is_used = true;
+    return &recent->record;
   }
   const auto at = cells_.find(id);
   return at == cells_.end() ? nullptr : &use(id, at->second).record;
@@ -77,7 +84,7 @@ bool Table<Id, Record>::contains(const Id& id) const {
 
 template <class Id, class Record>
 Record& Table<Id, Record>::edit(const Id& id) {
-  if (last_ && last_->id == id && last_->is_edited) return last_->record;
+  if (Decoded* recent = find_recent(id); recent && recent->is_edited) return recent->record;
   const auto at = cells_.find(id);
   VIGIE_ASSERT(at != cells_.end());
   Decoded& decoded = use(id, at->second);
@@ -218,8 +225,20 @@ auto Table<Id, Record>::adopt(const Id& id, Cell& cell, Record&& record, const B
 }
 
 template <class Id, class Record>
+auto Table<Id, Record>::recent_slot(const Id& id) const -> Decoded*& {
+  if constexpr (is_number<Id>) return recent_[id.value % recent_count<Id>];
+  return recent_.front();
+}
+
+template <class Id, class Record>
+auto Table<Id, Record>::find_recent(const Id& id) const -> Decoded* {
+  Decoded* const recent = recent_slot(id);
+  return recent && recent->id == id ? recent : nullptr;
+}
+
+template <class Id, class Record>
 auto Table<Id, Record>::already_decoded(const Id& id) const -> Decoded* {
-  if (last_ && last_->id == id) return last_;
+  if (Decoded* recent = find_recent(id)) return recent;
   const auto at = cells_.find(id);
   return at == cells_.end() ? nullptr : at->second.decoded;
 }
@@ -228,13 +247,13 @@ template <class Id, class Record>
 auto Table<Id, Record>::use(const Id& id, Cell& cell) const -> Decoded& {
   if (!cell.decoded) adopt(id, cell, decoded_from<Record>(cell.block), cell.block.hash());
   cell.decoded->is_used = true;
-  last_ = cell.decoded;
-  return *last_;
+  recent_slot(id) = cell.decoded;
+  return *cell.decoded;
 }
 
 template <class Id, class Record>
 void Table<Id, Record>::drop(Cell& cell) {
-  if (last_ == cell.decoded) last_ = nullptr;
+  if (find_recent(cell.decoded->id)) recent_slot(cell.decoded->id) = nullptr;
   decoded_.erase(std::exchange(cell.decoded, nullptr)->self);
 }
 

@@ -51,14 +51,14 @@ template <class Id, class Record>
 class Table {
   struct Decoded {
     Decoded(const Id& key, Record&& value, const Bits128& known)
-        : id(key), record(std::move(value)), hash(known) {}
+        : id(key), hash(known), record(std::move(value)) {}
     Id id;
-    Record record;
     Bits128 hash;              ///< what it adds to digest_
     bool is_edited = false;    ///< since the last settle()
     bool is_unhashed = false;  ///< `hash` is of before an edit
     bool is_used = false;      ///< since evict_some() last considered it
     typename std::list<Decoded>::iterator self;
+    Record record;
   };
   /// Has at least one of the two.
   struct Cell {
@@ -125,6 +125,8 @@ class Table {
 
  private:
   Decoded& adopt(const Id& id, Cell& cell, Record&& record, const Bits128& hash) const;
+  Decoded*& recent_slot(const Id& id) const;
+  Decoded* find_recent(const Id& id) const;
   /// Null if the record does not exist or is not decoded.
   Decoded* already_decoded(const Id& id) const;
   Decoded& use(const Id& id, Cell& cell) const;
@@ -143,7 +145,8 @@ class Table {
   mutable std::list<Decoded> decoded_;  ///< the next to be evicted first
   mutable Bits128 digest_;
   mutable std::vector<Id> unhashed_;
-  mutable Decoded* last_ = nullptr;  ///< an entry asks for the same few records many times
+  /// A direct-mapped cache before `cells_`: entries ask for the same few records many times.
+  mutable std::vector<Decoded*> recent_;
   std::size_t decoded_max_ = 0;
   std::uint64_t layout_ = 0;  ///< counts insertions and removals, which move cells
   std::vector<Id> edited_;
