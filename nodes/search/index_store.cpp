@@ -278,14 +278,13 @@ Result<void> IndexStore::put(Place place, const Entry& entry,
                              const std::optional<kpi::Outcome>& outcome) {
   const Exam& exam = entry.exam;
   const std::string ids_key = index_key::ids(exam.id), id = index_key::descending(exam.id.value);
-  auto ids = database_->get(ids_key);
+  const auto ids = database_->edit(ids_key);
   if (!ids) return ids.error();
   Item earlier;
-  for (std::string_view list = *ids; take_item(list, earlier);) {
+  for (std::string_view list = **ids; take_item(list, earlier);) {
     if (earlier.bytes == id) remove(earlier.place, exam.id);
   }
-  append_item(*ids, {place, id});
-  database_->put(ids_key, std::move(*ids));  // whole, so that the next get() reads no file
+  append_item(**ids, {place, id});
   if (kpi::first_of(exam, EventKind::exam_reopened)) {  // its earlier record may be erased
     database_->put(
         index_key::erased(exam.request.establishment) + index_key::position(entry.position()), {});

@@ -111,6 +111,15 @@ Result<std::string> SearchDatabase::get(const std::string& key) const {
   return value;
 }
 
+Result<std::string*> SearchDatabase::edit(const std::string& key) {
+  Change& change = changes_[key];
+  if (change.is_whole) return &change.bytes;
+  auto value = get(key);
+  if (!value) return value.error();
+  change = {std::move(*value), true};
+  return &change.bytes;
+}
+
 Result<void> SearchDatabase::commit() {
   std::map<std::string_view, const Change*> sorted;  // the memtable inserts ascending keys faster
   for (const auto& [key, change] : changes_) sorted.emplace(key, &change);

@@ -54,6 +54,8 @@ class SearchDatabase {
   /// With the changes that await commit(); empty if the key is absent.
   Result<std::string> get(const std::string& key) const;
 
+  /// The whole value, to be changed in place before commit().
+  Result<std::string*> edit(const std::string& key);
   /// An empty value erases the key.
   void put(const std::string& key, std::string value) { changes_[key] = {std::move(value), true}; }
   /// What the caller appends to this is appended to the key's value, which is not read for that.

@@ -44,6 +44,7 @@ Patient indexed_patient(const hl7::Sealed& sealed) {
 /// A name of several words is also found as one word: "Le Gall" as "legall". So is a word with
 /// the particle before it: "Le Gall-D'Arc" as "darc".
 void add_name(std::vector<Term>& terms, std::string_view name) {
+  if (name.empty()) return;
   std::string joined, particle;
   for (Term& word : name_terms(name)) {
     if (!particle.empty()) terms.push_back(term_of('n', particle + word.substr(1)));
@@ -67,12 +68,14 @@ void add_people(std::vector<Term>& terms, const Exam& exam) {
     people.push_back(reader);
   };
   add_reader(exam.reader);
-  for (const Report& report : exam.reports) add_reader(report.author);
+  for (const Report& report : exam.reports) {
+    if (report.author != exam.reader) add_reader(report.author);
+  }
   if (exam.regulator) terms.push_back(worker_term(exam.regulator));
   for (const TimelineItem& item : exam.timeline) {
     if (!item.by) continue;
     if (is_work_on_exam(static_cast<EventKind>(item.event))) terms.push_back(worker_term(item.by));
-    if (people.back() != item.by) people.push_back(item.by);
+    if (std::ranges::count(people, item.by) == 0) people.push_back(item.by);
   }
   for (const PersonId person : people) {
     if (room::is_own_exam(exam, person)) terms.push_back(own_term(person));
@@ -152,7 +155,8 @@ std::vector<Term> terms_in_fields(const Entry& entry, std::string_view fields) {
     std::ranges::transform(exam.request.accessions, std::back_inserter(terms), accession_term);
   if (wants('i') || wants('r') || wants('w')) add_people(terms, exam);
   std::erase_if(terms, [](const Term& term) { return term.size() == 1; });
-  std::ranges::sort(terms);
+  std::ranges::sort(
+      terms, [](const Term& a, const Term& b) { return a[0] != b[0] ? a[0] < b[0] : a < b; });
   terms.erase(std::unique(terms.begin(), terms.end()), terms.end());
   return terms;
 }
