@@ -99,6 +99,12 @@ bool is_leaders_duty(const Command& command) {
          std::holds_alternative<Checkpoint>(command);
 }
 
+/// A new login takes over the person's session in these roles, and opens another in the rest.
+bool has_single_session(Role role) {
+  return role == Role::reader || role == Role::regulator || role == Role::assistant ||
+         role == Role::duty_head || role == Role::site_lead;
+}
+
 }  // namespace
 
 void Commands::run() {
@@ -274,7 +280,7 @@ SessionId Commands::session_for(const Attach& c, PersonId who) {
   }
   const bool same = std::find(his.begin(), his.end(), c.session) != his.end();
   if (!seen) {
-    if (same || his.empty()) return c.session;
+    if (same || his.empty() || !has_single_session(c.role)) return c.session;
     for (const SessionId one : his) m.sessions_[one].blurred = true;
     return {};
   }

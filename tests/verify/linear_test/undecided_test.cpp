@@ -97,6 +97,34 @@ TEST(Undecided, ASessionIsOpenUntilAnAnswerTellsItsIncarnation) {
   }
 }
 
+TEST(Linear, FollowsAKeyAddedInAnAdministratorsSecondUnrecordedSession) {
+  Story night;
+  Directory changed = Story::directory();
+  changed.version = 2;
+  changed.people[8].roles.add(Role::administrator);
+  changed.keys = {Key{KeyId{1}, PublicKey{1}, changed.people[8].id, SiteId{}}};
+  night.node(ApplyDirectory{changed});
+  const auto send_unrecorded = [&](SessionId session, KeyId key, Role role, Command command) {
+    night.attach(session, 0, role);  // as a board does: only the key names the person
+    night.ask(session, std::move(command));
+    for (const std::uint64_t index : {night.last() - 1, night.last()}) {
+      night.entry(index).key = key;
+      night.silence(index);
+    }
+  };
+  ChangeKey enrolment;
+  enrolment.key = PublicKey{2};
+  enrolment.person = PersonId{6};
+  send_unrecorded(SessionId{0x91}, KeyId{1}, Role::administrator, Detach{});
+  send_unrecorded(SessionId{0x92}, KeyId{1}, Role::administrator, enrolment);
+  send_unrecorded(SessionId{0xd1}, KeyId{2}, Role::regulator, Claim{Story::exam(3)});
+  for (const ExamState shown : {ExamState::in_regulation, ExamState::requested}) {
+    Story copy = night;
+    copy.read("board", copy.last(), {{Story::exam(3), shown}});
+    EXPECT_EQ(sweep(copy.h).ok(), shown == ExamState::in_regulation) << words(sweep(copy.h));
+  }
+}
+
 TEST(Orders, AnOwnMessageThatComesLateIsNoNewExam) {
   for (const bool own : {true, false}) {
     Story night;
