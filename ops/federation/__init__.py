@@ -152,6 +152,7 @@ class Federation:
     def only(self, site: str, client: str = "client.toml") -> str:
         """A client's file that knows this centre alone."""
         head, *centres = Path(self.path(client)).read_text("utf-8").split("[[centre]]")
+        head = re.sub(r"(?m)^site = .*", f'site = "{site}"', head)
         keys = os.path.dirname(self.path(client))
         os.makedirs(self.path("at"), exist_ok=True)
         path = self.path("at", site + ".toml")
