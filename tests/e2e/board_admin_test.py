@@ -263,7 +263,6 @@ class Administration(demo.Case):
     def check_an_auditor_sees_every_centre_or_is_told_which_is_missing(self):
         self.nodes.catch_up()
         elsewhere = self.nodes.only("bordeaux", self.nodes.person(ASSISTANT))
-        self.nodes.edit(elsewhere, (r'(?m)^site = "lyon"', 'site = "bordeaux"'))
         self.nodes.vigie("exam", "CMD-77", config=elsewhere)
         self.open(AUDITOR, "#admin/audit?order=CMD-77")
         rows = self.page.wait("the records", lambda: self.rows("audit"), TIMEOUT)
