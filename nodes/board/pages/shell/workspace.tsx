@@ -2,7 +2,7 @@
 
 import {Component, useEffect, useRef, type ReactNode} from 'react';
 
-import {href, navigate, useAddress} from '../common/address';
+import {href, navigate, parseAddress, useAddress} from '../common/address';
 import {setScreenTitle, useAlarmTitles, useWakefulTab} from '../common/alarms';
 import {addTexts, hasText, tr} from '../common/labels';
 import {personalKey} from '../common/link';
@@ -88,6 +88,7 @@ export function Workspace({me, onAccountChanged}: {me: Me; onAccountChanged: () 
   // An address may name another person's role: it stays in the tab after their logout or expiry.
   const isHome = !address.section || screens.has(address.section);
   useEffect(() => {
+    if (parseAddress(location.hash).section !== address.section) return; // it changed after this render
     if (role && isHome && href(address.section) !== home) navigate(home, true);
   }, [role, isHome, address.section, home]);
   const title = role ? tr(section ? 'section_' + section.name : 'screen_' + role) : '';
