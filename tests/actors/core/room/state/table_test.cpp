@@ -79,6 +79,17 @@ TEST(Table, WhatIsPutAwayAndTakenOutAgainStillGivesWayToOthers) {
   EXPECT_EQ(few.digest(), few.recomputed_digest());
 }
 
+TEST(Table, RecordsThatShareACacheSlotStayDistinct) {
+  constexpr std::uint64_t end = 6000;  // more than the cache's slots
+  Exams table(end / 2);
+  work(table, 1, end);
+  for (std::uint64_t id = 1; id < end; ++id) {
+    const Exam* found = table.find({id});
+    ASSERT_EQ(found ? found->id.value : 0, id % 5 == 0 ? 0 : id);
+  }
+  EXPECT_EQ(table.digest(), table.recomputed_digest());
+}
+
 TEST(Table, ASharedBlockOutlastsTheEditAndRemovalOfItsRecord) {
   Exams table(4);
   table.insert({1}, exam(1, "old"));
