@@ -206,8 +206,21 @@ void SafetyRules::check_urgency(const room::State& state, const Exam& child, con
 void SafetyRules::note_if_held(const room::State& state, const Command& command) {
   const auto note = [&](const auto& sent) {
     const Exam* exam = state.exams().find(state.resolve(sent.exam));
-    if (exam && std::ranges::count(exam->held_texts, sent.text, &Report::text) > 0)
+    if (!exam) return;
+    for (const Report& held : exam->held_texts) {
+      if (held.text != sent.text) continue;
       held_texts_[sent.report] = sent.text;
+      std::set<ReportId>& repeats = repeats_[{held.id, held.author}];
+      if (held.id != sent.report) {
+        if (std::ranges::count(exam->held_texts, sent.report, &Report::id) == 0)
+          repeats.insert(sent.report);
+        continue;
+      }
+      for (const ReportId repeat : repeats) {
+        std::string& text = held_texts_[repeat];
+        if (std::ranges::count(exam->held_texts, text, &Report::text) == 0) text = sent.text;
+      }
+    }
   };
   if (const auto* sign = std::get_if<Sign>(&command)) note(*sign);
   if (const auto* revise = std::get_if<ReviseReport>(&command)) note(*revise);

@@ -105,6 +105,9 @@ class SafetyRules {
   std::map<ReportId, Texts> reviewed_;  ///< by the reviewer's report, whose id an import keeps
   std::set<std::pair<ReportId, std::string>> versions_;  ///< checked where they first appeared
   std::map<ReportId, std::string> held_texts_;
+  /// The other ids under which a held text was sent. The room stores it once, so its author's edit
+  /// replaces it for them too.
+  std::map<std::pair<ReportId, PersonId>, std::set<ReportId>> repeats_;
   Counts counts_{};
   LedgerRules ledger_{findings_, counts_};
 };

@@ -75,6 +75,20 @@ TEST_F(Admitted, EachRevisionOfASupervisedReaderWaitsForItsOwnReview) {
   }
 }
 
+TEST_F(Admitted, AHeldTextIsStoredOnceAndReplacedOnlyUnderItsOwnId) {
+  sign_reviewed();
+  const auto held_after = [&](std::uint64_t report, const char* text) {
+    bruno.say(ReviseReport{exam, {report}, ReportKind::addendum, text});
+    std::string texts;
+    for (const Report& held : night.exam(exam).held_texts) texts += held.text + ";";
+    return texts;
+  };
+  EXPECT_EQ(held_after(101, "fracture"), "fracture;");
+  EXPECT_EQ(held_after(102, "fracture"), "fracture;");
+  EXPECT_EQ(held_after(103, "effusion"), "fracture;effusion;");
+  EXPECT_EQ(held_after(101, "old fracture"), "effusion;old fracture;");
+}
+
 TEST_F(Admitted, AReviewCoversOnlyTheTextThatItsReaderWasShown) {
   start(bruno);
   sign(bruno, "haematoma");
