@@ -155,7 +155,7 @@ std::vector<Term> terms_in_fields(const Entry& entry, std::string_view fields) {
     std::ranges::transform(exam.request.accessions, std::back_inserter(terms), accession_term);
   if (wants('i') || wants('r') || wants('w')) add_people(terms, exam);
   std::erase_if(terms, [](const Term& term) { return term.size() == 1; });
-  std::ranges::sort(
+  std::ranges::sort(  // most terms differ in their first byte, which saves a call of memcmp
       terms, [](const Term& a, const Term& b) { return a[0] != b[0] ? a[0] < b[0] : a < b; });
   terms.erase(std::unique(terms.begin(), terms.end()), terms.end());
   return terms;

@@ -35,7 +35,7 @@ template <class Id>
 constexpr bool is_number = FixedBytes<Id>::count > 0;
 /// The tables with other keys are rarely used, and cache only their last record.
 template <class Id>
-constexpr std::size_t recent_count = is_number<Id> ? 2039 : 1;
+constexpr std::size_t recent_count = is_number<Id> ? 2039 : 1;  // a prime spreads strided ids
 
 }  // namespace
 
