@@ -15,6 +15,19 @@ namespace {
 /// Ends the detail of a rejection that no acknowledgement of the same message may undo.
 constexpr std::string_view late_rejection_mark = " (rejet différé)";
 
+/// A later message withdraws this version from its former chart, so it must never be sent again.
+bool is_withdrawn_from_chart(const Exam& exam, const Delivery& row) {
+  if (!row.has_report() || !chart_of(exam, row) || chart_of(exam, row)->has_report) return false;
+  const auto is_signed_withdrawal = [&](const Report& report) {
+    return report.version == row.version && report.kind == ReportKind::withdrawal;
+  };
+  const auto is_later = [&](const Delivery& other) {
+    return &other > &row && other.recipient == row.recipient && other.chart == row.chart;
+  };
+  return std::ranges::none_of(exam.reports, is_signed_withdrawal) ||
+         std::ranges::any_of(exam.deliveries, is_later);
+}
+
 bool is_moot(const Context& ctx, const Exam& exam, const Delivery& row,
              const DeliveryResult& result) {
   using enum DeliveryOutcome;
@@ -25,6 +38,7 @@ bool is_moot(const Context& ctx, const Exam& exam, const Delivery& row,
   if (result.outcome == none || row.detail.ends_with(late_rejection_mark)) return true;
   if (result.as_of && is_replaced_since(exam, row, result.as_of)) return true;
   if (is_ended_unread(exam.state) && !is_awaited(row)) return true;
+  if (is_acked && is_withdrawn_from_chart(exam, row)) return true;
   if (result.outcome < unwanted) return is_acked && result.outcome != rejected;
   if (row.state != DeliveryState::pending) return true;
   if (result.outcome == unwanted)

@@ -375,6 +375,27 @@ TEST_F(FormerCharts, AnExamThatHasReturnedIsWithdrawnOnce) {
   EXPECT_EQ(pending(), Versions{v2});
 }
 
+// An import sends a rejected row again, which would put the report back into that chart.
+TEST_F(FormerCharts, ALateRejectionOfAWithdrawnReportChangesNothing) {
+  move_to(2);
+  revise(ReportKind::withdrawal);
+  review();
+  answer();
+  const Exam before = night.exam(exam);
+  night.node(marseille, DeliveryResult{exam, v1, 0, DeliveryOutcome::rejected, "AE"});
+  EXPECT_EQ(night.exam(exam), before);
+}
+
+TEST_F(FormerCharts, ALateRejectionCountsForASignedWithdrawalButNotForItsReport) {
+  revise(ReportKind::withdrawal);
+  answer();
+  merge_into(2);
+  for (const ReportVersion version : {v1, v2}) {
+    night.node(marseille, DeliveryResult{exam, version, 0, DeliveryOutcome::rejected, "AE"});
+    EXPECT_EQ(is_open_task(TaskKind::undelivered), version == v2);
+  }
+}
+
 TEST(LedgerAtLevelTen, ARefusalCountsOnlyAfterTheRise) {
   Night night(three_centres(), Level{10});
   const ExamId exam = night.being_read("A1", night.read(p_anne));
