@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/notices.hpp"
 #include "actors/core/room/rules/reports.hpp"
 #include "messages/identity/identity.hpp"
@@ -138,6 +139,16 @@ void join_charts(Context& ctx, Exam& exam, const Exam& local) {
           is_chart_of(known, chart.patient, chart.sealed) && known.is_other_person;
     add_chart(ctx, exam, std::move(chart));
     if (hospital && is_withdrawn(exam)) queue_chart_withdrawals(ctx, exam, *hospital, Charts::all);
+  }
+  // Either room may have the right patient, so a person decides about the local room's chart.
+  const bool has_other_patient = (exam.stops.all | local.stops.all).contains(Concern::patient) &&
+                                 (is_another(exam.request.patient_key, local.request.patient_key) ||
+                                  are_two_patients(ctx.state, exam.request, local.request));
+  if (levels::delivers_every_message(ctx.level()) && has_other_patient &&
+      std::ranges::any_of(local.deliveries, is_in_own_chart)) {
+    open_conflict(ctx, exam,
+                  "compte rendu envoyé en autonomie sous une autre identité : "
+                  "si elle est fausse, le faire retirer de ce dossier par l'hôpital");
   }
 }
 

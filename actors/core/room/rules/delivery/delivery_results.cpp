@@ -8,12 +8,20 @@
 #include "actors/core/room/rules/filing.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/notices.hpp"
+#include "actors/core/room/rules/reports.hpp"
 
 namespace vigie::room {
 namespace {
 
 /// Ends the detail of a rejection that no acknowledgement of the same message may undo.
 constexpr std::string_view late_rejection_mark = " (rejet différé)";
+
+bool is_whole_text(const Exam& exam, const Delivery& row) {
+  return std::ranges::any_of(exam.reports, [&](const Report& report) {
+    return report.version == row.version && is_version(report.kind) &&
+           report.kind != ReportKind::addendum;
+  });
+}
 
 /// A later message withdraws this version from its former chart, so it must never be sent again.
 bool is_withdrawn_from_chart(const Exam& exam, const Delivery& row) {
@@ -22,7 +30,8 @@ bool is_withdrawn_from_chart(const Exam& exam, const Delivery& row) {
     return report.version == row.version && report.kind == ReportKind::withdrawal;
   };
   const auto is_later = [&](const Delivery& other) {
-    return &other > &row && other.recipient == row.recipient && other.chart == row.chart;
+    return &other > &row && other.recipient == row.recipient && other.chart == row.chart &&
+           (other.is_notice() || is_whole_text(exam, other));
   };
   return std::ranges::none_of(exam.reports, is_signed_withdrawal) ||
          std::ranges::any_of(exam.deliveries, is_later);
@@ -46,13 +55,6 @@ bool is_moot(const Context& ctx, const Exam& exam, const Delivery& row,
   if (!levels::delivers_every_message(ctx.level())) return true;
   return (result.outcome == refused && row.fault == DeliveryFault::refused) ||
          (result.outcome == unanswered && row.fault != DeliveryFault::none);
-}
-
-bool is_whole_text(const Exam& exam, const Delivery& row) {
-  return std::ranges::any_of(exam.reports, [&](const Report& report) {
-    return report.version == row.version && is_version(report.kind) &&
-           report.kind != ReportKind::addendum;
-  });
 }
 
 /// Only a message that the hospital does not accept is dropped for one of another kind or version.
@@ -140,7 +142,8 @@ void repeat_successor(Context& ctx, Exam& exam, const DeliveryResult& late) {
     const bool was_addressed = std::ranges::any_of(exam.timeline, [&](const TimelineItem& item) {
       return item.index > late.as_of && item.at <= chart.until;
     });
-    if (was_addressed && chart.is_other_person) is_outdated = chart.has_report = true;
+    if (was_addressed && (chart.is_other_person || is_withdrawn(exam)))
+      is_outdated = chart.has_report = true;
   }
   if (is_outdated) repeat_result(ctx, exam);
 }

@@ -189,10 +189,10 @@ Answer on_resend_report(Context& ctx, const ResendReport& command) {
   }
   if (is_withdrawn(exam) && is_only_in_former_charts(exam)) {
     for (FormerChart& chart : exam.former_charts) chart.has_report = true;
-    queue_chart_withdrawals(ctx, exam, hospital, Charts::all);
   } else {
     resend(ctx, exam, hospital, command.version);
   }
+  if (is_withdrawn(exam)) queue_chart_withdrawals(ctx, exam, hospital, Charts::all);
   return done(exam);
 }
 

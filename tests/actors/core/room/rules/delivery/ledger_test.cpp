@@ -135,6 +135,35 @@ TEST_F(LedgerRows, AMessageIsRepeatedOnceIfALostCentreDeliversItsPredecessorAfte
   overtake([&] { move_to(2), review(); }, {first_chart, v2});
 }
 
+TEST_F(LedgerRows, AReportThatArrivesAfterItsWithdrawalIsWithdrawnUnderAMergedNumberToo) {
+  sign();
+  const DeliveryResult late{exam, v1, 0, DeliveryOutcome::acked, "AA", night.room.applied()};
+  merge_into(2);
+  revise(ReportKind::withdrawal);
+  while (!pending().empty()) answer();
+  night.node(lyon, late);
+  EXPECT_EQ(pending(), (Versions{v2, first_chart}));
+}
+
+TEST_F(LedgerRows, TheDutyHeadLearnsOfALocalReportInTheChartThatAnExamHasLeft) {
+  for (const bool is_move : {false, true}) {
+    TwoRooms rooms;
+    Night& shared = rooms.shared;
+    const ExamId id =
+        shared.complete(shared.accepted(shared.submit(marseille, order_for(1), "NW").exam));
+    rooms.open();
+    const ExamId copy = rooms.read(rooms.copy(id), 71);
+    const Assessment move{Impact::stop, Concerns::of(Concern::patient), true};
+    const Assessment merge{Impact::quiet, {}, true};
+    shared.node(lyon, Amend{order_for(2), "ADT", true, 0, is_move ? move : merge});
+    const Exam& joined = shared.exam(rooms.hand_over(copy));
+    const bool asks_removal = std::ranges::any_of(joined.notes, [](const Note& note) {
+      return note.text.ends_with("retirer de ce dossier par l'hôpital");
+    });
+    EXPECT_EQ(asks_removal && has_task(joined, TaskKind::local_conflict), is_move);
+  }
+}
+
 TEST_F(LedgerRows, AReportWaitsForTheProtocolUnlessThatIsRefused) {
   take_protocols();
   sign();
@@ -394,6 +423,19 @@ TEST_F(FormerCharts, ALateRejectionCountsForASignedWithdrawalButNotForItsReport)
     night.node(marseille, DeliveryResult{exam, version, 0, DeliveryOutcome::rejected, "AE"});
     EXPECT_EQ(is_open_task(TaskKind::undelivered), version == v2);
   }
+}
+
+TEST_F(FormerCharts, ALateRejectionOfAWithdrawalThatAnotherFollowedChangesNothing) {
+  revise(ReportKind::withdrawal);
+  ASSERT_EQ(night.read(p_anne).say(ReviseReport{exam, {73}, ReportKind::correction, "new"}).code,
+            Errc::ok);
+  while (!pending().empty()) answer();
+  move_to(2);
+  review();
+  while (!pending().empty()) answer();
+  const Exam before = night.exam(exam);
+  night.node(marseille, DeliveryResult{exam, v2, 0, DeliveryOutcome::rejected, "AE"});
+  EXPECT_EQ(night.exam(exam), before);
 }
 
 TEST(LedgerAtLevelTen, ARefusalCountsOnlyAfterTheRise) {
