@@ -25,6 +25,10 @@ from federation.board import Board  # noqa: E402
 PRIVILEGES = dict(zip(map(str, range(101, 110)),
                       itertools.product(("CT", "MR", "DX"), ("head", "neck", "chest"))))
 AVAILABLE = "Vous êtes disponible"
+HOLD_MODE_REPLIES = """
+  const send = fetch, released = new Promise((resolve) => { window.releaseReply = resolve; });
+  window.fetch = (url, options) =>
+    send(url, options).finally(() => String(url).includes('set_reader') && released);"""
 
 
 class Network:
@@ -243,7 +247,13 @@ class Gaps(board_test.Web):
         is_paused_quietly()
         self.head.do("set_away", reader="107", reason="injoignable")
         alerts_until_answered("VOUS A MIS EN PAUSE", "set-away")
+        page.press("Pause")
+        page.reads("En pause")
+        page.run(HOLD_MODE_REPLIES)
+        is_paused_quietly()
         api.do("set_reader", mode="off")
+        page.reads("PLUS DISPONIBLE")
+        page.run("releaseReply()")  # the late reply to "free" must not end the alert
         alerts_until_answered("PLUS DISPONIBLE", "off")
         with network.gap("closed"):
             api.do("set_reader", mode="away")

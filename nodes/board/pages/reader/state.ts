@@ -27,11 +27,14 @@ function assignmentIn({card, at}: ReaderState): Assignment | null {
 /** What this page has asked for, until a state shows it. A command without a reply may still take effect. */
 let askedMode = '';
 const modeChosen = new Signal();
+let modeChanges = 0;
 
 export async function chooseMode(mode: ReaderMode) {
   askedMode = mode;
+  const changesBefore = modeChanges;
   await command('set_reader', 'reader', {mode});
-  modeChosen.emit();
+  // States can overtake the reply, which must not end the alert for a later loss of availability.
+  if (modeChanges === changesBefore) modeChosen.emit();
 }
 
 /** @param onAssigned called for an exam that becomes the reader's without an offer on this page */
@@ -49,7 +52,10 @@ export function useReaderState(link: Link, onAssigned: (card: Card) => void) {
     const {mode} = message.reader;
     // A pause that arrives on an unbroken connection comes from another tab.
     const isUnexplained = mode === 'off' || hasReconnected.current || !link.state.isAttached;
-    if (mode !== before?.mode) setIsDropped(before?.mode === 'free' && mode !== askedMode && isUnexplained);
+    if (mode !== before?.mode) {
+      modeChanges += 1;
+      setIsDropped(before?.mode === 'free' && mode !== askedMode && isUnexplained);
+    }
     if (mode === askedMode) askedMode = '';
     hasReconnected.current = false;
     const next = assignmentIn(message.reader);
