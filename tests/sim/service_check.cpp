@@ -21,10 +21,17 @@ constexpr Time slow_disks_remembered = 60 * second;
 
 std::string centre_text(SiteId site) { return "centre " + std::to_string(site.value); }
 
+/// An exam moves with its child readings. While a local reader does a mandatory one, nobody can
+/// sign the exam, and a move would only restart that reading.
 bool has_waiting_p0(const room::State& local) {
-  return std::ranges::any_of(local.exams().slots(), [](const auto& item) {
+  const auto is_mandatory_and_begun = [&](ExamId id) {
+    const Exam* child = local.exams().find(id);
+    return child && child->is_mandatory && child->state == ExamState::reading;
+  };
+  return std::ranges::any_of(local.exams().slots(), [&](const auto& item) {
     const Exam& exam = item.second.record;
-    return exam.urgency == Urgency::p0 && stage_of(exam) == ExamState::ready;
+    return exam.urgency == Urgency::p0 && stage_of(exam) == ExamState::ready &&
+           std::ranges::none_of(exam.children, is_mandatory_and_begun);
   });
 }
 
