@@ -87,6 +87,11 @@ ssize_t pwrite64(int fd, const void* bytes, size_t size, off64_t at) {
   return is_refused(fd) ? -1 : real(fd, bytes, size, at);
 }
 
+/* RocksDB writes the journal under this name. */
+ssize_t pwrite(int fd, const void* bytes, size_t size, off_t at) {
+  return pwrite64(fd, bytes, size, at);
+}
+
 int clock_gettime(clockid_t clock, struct timespec* now) {
   REAL(clock_gettime);
   const int done = real(clock, now);
