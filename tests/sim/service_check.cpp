@@ -222,8 +222,12 @@ void ServiceCheck::check_return(SiteId site) {
     return one && one->host() && !one->is_paused() && one->host()->replica().is_leader() &&
            !expected_.out_of_service[one->site.value];
   });
-  const bool is_bound = has_leader && local && local->room().level() >= Level{10} &&
-                        expected_.in_service[site.value] && centre.host()->is_in_service() &&
+  // A silently broken link must time out before its traffic goes through another centre.
+  const bool awaits_relay = expected_.relayed[site.value] &&
+                            now - period_since_ < cluster_.options.profile.election_min.value * ms;
+  const bool is_bound = has_leader && !awaits_relay && local &&
+                        local->room().level() >= Level{10} && expected_.in_service[site.value] &&
+                        centre.host()->is_in_service() &&
                         slowest_write_ <= cluster_.options.profile.sync_max;
   const auto is_overdue = [&](Time& since, bool waits, Time limit) {
     if (!is_bound || !waits) return since = 0, false;
