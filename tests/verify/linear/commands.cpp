@@ -259,6 +259,11 @@ void Commands::set(ExamId id, Exam& exam, States to) { m.go(id, exam, to); }
 
 // Sessions.
 
+void Commands::set_accept(Model::Session& session, AcceptMode mode) const {
+  const bool is_known = !undecided() || session.accept == mode;
+  session.accept = is_known ? std::optional{mode} : std::nullopt;
+}
+
 bool Commands::is_full(SiteId site, SessionId but) const {
   const Site* found = m.directory_.site(site);
   if (!found) return m.directory_.version != 0;
@@ -366,7 +371,7 @@ void Commands::attached(SessionId id, const Attach& c, PersonId who) {
   s.alive = true;
   s.blurred = false;
   s.mode_known = false;
-  s.automatic = c.accept == AcceptMode::automatic;
+  s.accept = c.accept;
 }
 
 void Commands::operator()(const Detach&) {

@@ -142,6 +142,7 @@ struct Commands {
   /// Nobody was told, and the words do not decide.
   bool undecided() const;
   void set(ExamId id, Exam& exam, States to);
+  void set_accept(Model::Session& session, AcceptMode mode) const;
   /// Predicts nothing; unless the command was refused, the exam may be in any state from here on.
   void stop_following(ExamId id);
   /// The exam, if the sender may take part in its messages.

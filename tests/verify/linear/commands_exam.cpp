@@ -233,7 +233,7 @@ void Commands::operator()(const SetReader& c) {
   if (seen ? seen->code != E::ok : !out.must.empty()) return;
   s.mode = c.mode;
   s.mode_known = !undecided();
-  s.automatic = c.accept == AcceptMode::automatic;
+  set_accept(s, c.accept);
   if (c.mode == ReaderMode::free) return;
   for (const ExamId id : s.hand) {  // it may be withdrawn from who goes away
     Exam& exam = m.exams_[id];

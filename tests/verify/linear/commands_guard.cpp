@@ -155,7 +155,7 @@ void Commands::operator()(const SetAway& c) {
   if (seen ? seen->code != E::ok : !out.must.empty()) return;
   s.mode = ReaderMode::away;
   s.mode_known = !undecided();
-  s.automatic = false;
+  set_accept(s, AcceptMode::manual);
   constexpr States not_begun = bits(S::offered, S::suspended);
   for (const ExamId id : hand) {  // an offer goes on to another, and what he had set aside
     Exam& exam = m.exams_[id];

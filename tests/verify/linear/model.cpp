@@ -490,6 +490,7 @@ bool Model::numbered_blurred(const Proposal& p, const Answer* seen, Session& s, 
                        seen->code == Errc::no_session || seen->code == Errc::old_request ||
                        seen->code == Errc::request_reused;
   if (refused) return false;
+  if (s.blurred) s.accept.reset();
   s.blurred = false;
   s.alive = true;
   s.incarnation = p.incarnation;

@@ -100,8 +100,8 @@ class Model {
     std::map<RequestNo, Past> past;  ///< the answers remembered
     ReaderMode mode = ReaderMode::off;
     bool mode_known = false;
-    bool automatic = false;
-    std::set<ExamId> hand;  ///< claimed, offered or held
+    std::optional<AcceptMode> accept;  ///< empty: unknown
+    std::set<ExamId> hand;             ///< claimed, offered or held
   };
   struct Message {
     PersonId from;

@@ -41,6 +41,11 @@ bool is_last_word(EventKind kind) {
   }
 }
 
+States states_when_assigned(std::optional<AcceptMode> accept) {
+  if (!accept) return bits(S::offered, S::reading);
+  return bit(accept == AcceptMode::automatic ? S::reading : S::offered);
+}
+
 /// How many exams that wait are looked at for each that is given (I13).
 constexpr int looked_at = 64;
 
@@ -83,10 +88,11 @@ void Model::take_given(const Given& given, const std::vector<Given>& all) {
   exam.reserved = exam.offer_unsure = false;
   exam.epoch = {0, index_.value};
   exam.offered_at = at_;
-  const bool automatic =
-      given.at_once || (!sharp_ && reader != sessions_.end() && reader->second.automatic);
+  States states = bit(given.at_once ? S::reading : S::offered);
+  if (!given.at_once && !sharp_ && reader != sessions_.end())
+    states = states_when_assigned(reader->second.blurred ? std::nullopt : reader->second.accept);
   exam.trail = static_cast<States>(exam.trail | bit(S::offered));
-  go(given.exam, exam, automatic ? bit(S::reading) : bit(S::offered));
+  go(given.exam, exam, states);
   for (const Millis limit : {directory_.rules.offer_timeout_p0, directory_.rules.offer_timeout}) {
     due_.emplace(at_ + limit, given.exam);
   }

@@ -121,11 +121,12 @@ class Sweep {
 
   /// Who was given what by which entry: events, else whoever named that epoch.
   void read_assignments() {
-    std::map<std::tuple<LogIndex, bool, ExamId>, Given> given;  // by time first
     const auto add = [&](LogIndex index, Given g) {
-      const auto [at, fresh] = given.try_emplace({index, !g.by_time, g.exam}, g);
-      if (fresh) return;
-      Given& known = at->second;
+      std::vector<Given>& given = given_[index];  // in the order of their events
+      const auto at = std::ranges::find_if(
+          given, [&](const Given& one) { return one.exam == g.exam && one.by_time == g.by_time; });
+      if (at == given.end()) return given.push_back(std::move(g));
+      Given& known = *at;
       known.at_once |= g.at_once;
       known.back |= g.back;
       if (g.certain && known.certain && g.session && known.session && g.session != known.session) {
@@ -155,7 +156,6 @@ class Sweep {
       add(e.index, Given{e.exam, e.session, true, accepted, s.where, back, e.by_time});
     }
     if (!history_.every_assignment_shown) claims(add);
-    for (auto& [place, g] : given) given_[std::get<LogIndex>(place)].push_back(g);
   }
 
   /// Nobody can name an epoch that he was not given.

@@ -92,6 +92,22 @@ TEST(Linear, WhatOneEntryGivesTwiceItsCommandTookBetween) {
   }
 }
 
+// An import may end the exam that it has just assigned, and then assign another to that reader.
+TEST(Linear, FollowsTheAssignmentsOfOneEntryInTheOrderOfTheirEvents) {
+  for (const std::uint64_t first : {3u, 4u}) {
+    for (const std::uint64_t imported : {3u, 4u}) {
+      Story night;
+      night.prepare_two(0_min);
+      night.node(ImportExams{});
+      night.h.log.back().imported = {{make_exam_id({2}, 1), Story::exam(imported), {}}};
+      night.given(night.last(), Story::exam(first), Story::ana);
+      night.given(night.last(), Story::exam(first == 3 ? 4 : 3), Story::ana);
+      const Findings found = sweep(night.h);
+      EXPECT_EQ(found.ok(), first == imported) << first << ", " << imported << ": " << words(found);
+    }
+  }
+}
+
 TEST(Linear, SoIsWhatMayHaveWaitedAndWasGivenThen) {
   Story night;
   night.ask(Story::regulator, Claim{Story::exam(3)});

@@ -30,6 +30,31 @@ TEST(Undecided, WhoseAttachNobodyAnsweredMayBeGivenExams) {
   EXPECT_TRUE(sweep(night.h).ok()) << words(sweep(night.h));
 }
 
+// The reader subscribes after the assignment, so only its view and its report show the exam.
+TEST(Undecided, AReaderMayAcceptAutomaticallyUnlessItsAttachIsKnownToBeManual) {
+  for (const bool is_answered : {false, true}) {
+    for (const AcceptMode mode : {AcceptMode::manual, AcceptMode::automatic}) {
+      if (!is_answered && mode == AcceptMode::manual) continue;
+      Story night{false};
+      night.attach(Story::bob, 5, Role::reader, 4);  // a skipped incarnation may be refused
+      std::get<Attach>(night.entry(night.last()).command).accept = mode;
+      if (!is_answered) night.silence(night.last());
+      night.prepare(3);
+      const Epoch epoch{0, night.last()};
+      night.node(Tick{});
+      Shown& view = night.h.shown.emplace_back();
+      view.view = true;
+      view.event.kind = EventKind::read_accepted;
+      view.event.state = ExamState::reading;
+      view.event.index = {night.last()};
+      view.event.exam = Story::exam(3);
+      night.ask(Story::bob, Sign{Story::exam(3), epoch, {0x75}, "final"});
+      const Findings found = sweep(night.h);
+      EXPECT_EQ(found.ok(), mode == AcceptMode::automatic) << words(found);
+    }
+  }
+}
+
 TEST(Undecided, ANumberThatWasUsedForSomethingElseSaysNothingOfWhatWasAsked) {
   Story s;
   Reply& late = s.again(24);  // something else came late with that number, and is told so
