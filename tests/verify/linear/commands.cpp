@@ -286,7 +286,10 @@ SessionId Commands::session_for(const Attach& c, PersonId who) {
   const bool same = std::find(his.begin(), his.end(), c.session) != his.end();
   if (!seen) {
     if (same || his.empty() || !has_single_session(c.role)) return c.session;
-    for (const SessionId one : his) m.sessions_[one].blurred = true;
+    for (const SessionId one : his) {
+      m.sessions_[one].blurred = true;
+      if (m.sessions_[one].accept != c.accept) m.sessions_[one].accept.reset();
+    }
     return {};
   }
   const SessionId id = same || his.empty() ? c.session : his.back();
@@ -313,9 +316,11 @@ void Commands::operator()(const Attach& c) {
   }
   may(c.site && !m.directory_.site(c.site), {E::site_full, E::bad_value, E::unauthorised});
   if (!seen && m.unreachable_.erase(p.door) > 0) m.reach_unsure_.insert(p.door);  // if it was taken
+  const bool is_new = !m.sessions_.contains(c.session);
   const SessionId id = session_for(c, who);
   if (!id) return void(m.sessions_[c.session].blurred = true);
   Model::Session& s = m.sessions_[id];
+  if (!seen && s.accept != c.accept) s.accept = is_new ? std::optional{c.accept} : std::nullopt;
   const SiteId site = c.site ? c.site : s.site;
   const Site* posts = m.directory_.site(site);
   const bool is_named = posts && !posts->enrolled.empty();

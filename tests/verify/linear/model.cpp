@@ -483,6 +483,7 @@ bool Model::numbered_blurred(const Proposal& p, const Answer* seen, Session& s, 
   if (!seen) {
     if (!std::holds_alternative<Submit>(p.command)) blur_hand(s);
     s.mode_known = false;
+    if (std::holds_alternative<SetReader>(p.command)) s.accept.reset();
     blur_named(p);
     return false;
   }
@@ -490,7 +491,6 @@ bool Model::numbered_blurred(const Proposal& p, const Answer* seen, Session& s, 
                        seen->code == Errc::no_session || seen->code == Errc::old_request ||
                        seen->code == Errc::request_reused;
   if (refused) return false;
-  if (s.blurred) s.accept.reset();
   s.blurred = false;
   s.alive = true;
   s.incarnation = p.incarnation;

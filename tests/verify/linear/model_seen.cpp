@@ -90,7 +90,7 @@ void Model::take_given(const Given& given, const std::vector<Given>& all) {
   exam.offered_at = at_;
   States states = bit(given.at_once ? S::reading : S::offered);
   if (!given.at_once && !sharp_ && reader != sessions_.end())
-    states = states_when_assigned(reader->second.blurred ? std::nullopt : reader->second.accept);
+    states = states_when_assigned(reader->second.accept);
   exam.trail = static_cast<States>(exam.trail | bit(S::offered));
   go(given.exam, exam, states);
   for (const Millis limit : {directory_.rules.offer_timeout_p0, directory_.rules.offer_timeout}) {

@@ -31,10 +31,9 @@ TEST(Undecided, WhoseAttachNobodyAnsweredMayBeGivenExams) {
 }
 
 // The reader subscribes after the assignment, so only its view and its report show the exam.
-TEST(Undecided, AReaderMayAcceptAutomaticallyUnlessItsAttachIsKnownToBeManual) {
+TEST(Undecided, AnUnansweredAttachMayHaveSetTheAcceptMode) {
   for (const bool is_answered : {false, true}) {
     for (const AcceptMode mode : {AcceptMode::manual, AcceptMode::automatic}) {
-      if (!is_answered && mode == AcceptMode::manual) continue;
       Story night{false};
       night.attach(Story::bob, 5, Role::reader, 4);  // a skipped incarnation may be refused
       std::get<Attach>(night.entry(night.last()).command).accept = mode;
