@@ -81,6 +81,26 @@ TEST(SlowDisks, AVoteOfAnEarlierTermIsNotAddedToALateOne) {
   EXPECT_TRUE(c[1].is_leader());
 }
 
+TEST(SlowDisks, AVoteThatIsSyncedAfterItsLeaderFailedDoesNotDelayTheNextElection) {
+  for (const bool is_loss_reported : {true, false}) {
+    Cluster c(3);
+    const Millis election_max = c[1].config().election_max;
+    c.hold_disk(2);
+    c.pass(election_max);
+    c.tick(1);
+    c.deliver();
+    c.run(7_s);
+    ASSERT_TRUE(c[1].is_leader());
+    ASSERT_EQ(c[2].leader(), SiteId{1});
+    c.crash(1);
+    if (is_loss_reported) c[2].peer_lost(c.now(), SiteId{1});
+    c.run(election_max);
+    c.release_disk(2);
+    c.run(election_max * 3);
+    EXPECT_TRUE(c[2].is_leader() || c[3].is_leader()) << is_loss_reported;
+  }
+}
+
 TEST(SlowDisks, ACandidateDoesNotTimeOutBeforeItsOwnVoteIsSynced) {
   Cluster c(3);
   c.hold_disk(1);
