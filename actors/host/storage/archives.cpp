@@ -138,9 +138,7 @@ void Archives::watch(Now now) {
   if (gap_->closed || !is_overdue(now)) return;
   const SiteId next = next_source(now);
   if (!next) return;
-  const auto asked = peers_.all().find(gap_->peer);
-  const bool is_slow =
-      gap_->asked && asked != peers_.all().end() && !peers_.is_silent(now, asked->second);
+  const bool is_slow = gap_->asked && can_answer(now, gap_->peer);
   if (is_slow && ports_.intake_open())
     gap_->timeout = std::min(gap_->timeout * 2, archive_timeout_max);
   gap_->peer = next;
@@ -158,11 +156,21 @@ bool Archives::is_overdue(Now now) const {
   return now.boot - progress >= timeout + channel.window().round_trip();
 }
 
+/// A peer counts as silent until this node has applied its rejoin, which may be in the very
+/// snapshot that waits for the archive.
+bool Archives::can_answer(Now now, SiteId site) const {
+  const auto peer = peers_.all().find(site);
+  if (peer == peers_.all().end()) return false;
+  if (!peers_.is_silent(now, peer->second) || site == replica_.leader()) return true;
+  return peer->second.mode != NodeMode::quarantined &&
+         shell_.links.routes().is_receiving(now.boot, site);
+}
+
 /// The next peer in turn that is heard; 0: none is.
 SiteId Archives::next_source(Now now) const {
   SiteId first;
   for (const auto& [site, peer] : peers_.all()) {
-    if (peers_.is_silent(now, peer)) continue;
+    if (!can_answer(now, site)) continue;
     if (site > gap_->peer) return site;
     if (!first) first = site;
   }

@@ -66,6 +66,7 @@ class Archives : Part {
   void miss(Now now, SiteId from, const replica::SnapshotChunk& first);
   void close_gap(Now now);
   bool is_overdue(Now now) const;
+  bool can_answer(Now now, SiteId site) const;
   SiteId next_source(Now now) const;
 
   const Peers& peers_;

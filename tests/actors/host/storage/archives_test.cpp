@@ -147,6 +147,24 @@ TEST(Archives, ASnapshotCountsOnlyOnceTheArchiveIsWhole) {
   EXPECT_TRUE(a.all_archives_are_whole());
 }
 
+TEST(Archives, ALostRequestIsRepeatedToPeersWhoseRejoinIsNotAppliedYet) {
+  for (const bool does_leader_answer : {true, false}) {
+    Absence a;
+    SiteId source;
+    a.c.on_delivery = [&](SiteId, SiteId to, codec::PeerFrame& frame) {
+      if (to == a.away) frame.header.generation = 1;
+      if (to != source) frame.archive_wish.reset();
+    };
+    a.c.start(a.away);
+    a.c.run(15_s);
+    ASSERT_FALSE(a.c.host(a.away).is_archive_complete());
+    source = does_leader_answer ? a.c.leader() : a.other_than(a.c.leader());
+    EXPECT_TRUE(a.c.run_until([&] { return a.c.host(a.away).is_archive_complete(); }, 60_s));
+    a.c.on_delivery = {};
+    EXPECT_TRUE(a.all_archives_are_whole());
+  }
+}
+
 TEST(Archives, ACrashAtAnyMomentOfTheFetchLosesNothing) {
   std::set<std::string> found;  // what the crashes left
   for (int moment = 0; moment < 12; ++moment) {
