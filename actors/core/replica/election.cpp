@@ -22,7 +22,7 @@ void Replica::arm_election() {
 // may be as slow as this one: they get that time too. On a fast disk this changes nothing.
 void Replica::hard_persisted() {
   // An election that had a winner is over, even if that leader has failed since.
-  const bool is_decided = leader_ || leader_contact_ > hard_posted_;
+  const bool is_decided = leader_ || leader_heard_in_ == hard_.term;
   if (is_decided || !hard_.vote) return;
   quiet_until_ = now_ + std::min((now_ - hard_posted_) * 3 / 2, quiet_max);
   arm_election();

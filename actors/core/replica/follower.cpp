@@ -28,6 +28,7 @@ void Replica::heard_leader(SiteId from) {
   VIGIE_ASSERT(!is_leader());  // two leaders in one term
   if (role_ != Role::follower || leader_ != from) become_follower(hard_.term, from);
   leader_contact_ = now_;
+  leader_heard_in_ = hard_.term;
   arm_election();
 }
 

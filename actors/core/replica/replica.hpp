@@ -266,6 +266,7 @@ class Replica {
   Role role_ = Role::follower;
   SiteId leader_;
   BootTime leader_contact_;
+  Term leader_heard_in_;
   BootTime election_at_;
   BootTime campaign_began_;
   bool own_vote_ = false;     ///< candidate: the vote for itself is synced

@@ -145,7 +145,8 @@ void Peers::send_raft(std::vector<replica::Message>& messages) {
   for (replica::Message& m : messages) {
     const PeerView* peer = find(m.to);
     // It would read again what it lost, and after its next start nobody could tell.
-    if (peer && peer->forgot) continue;
+    // After its rejoin it may lead, and then needs this node's answers.
+    if (peer && peer->forgot && (replica_.is_leader() || !peer->rejoin_seen_at)) continue;
     codec::PeerFrame& frame = outbox_.to(m.to, codec::peer_bytes(m));
     frame.raft.push_back(std::move(m));
   }
@@ -181,6 +182,7 @@ void Peers::begin_life(Now now, PeerView& peer, std::uint16_t generation) {
   if (generation <= peer.memory.generation) return;
   peer.before = peer.memory.instance;
   peer.life_began = now.boot;
+  peer.rejoin_seen_at = {};
   peer.memory = next_life(peer);
   peer.memory.generation = generation;
   peer.forgot = peer.foreign = peer.has_joined = false;
@@ -235,6 +237,7 @@ Errc Peers::recognise(Now now, PeerView& peer, const codec::PeerHeader& header) 
   PeerMemory& known = peer.memory;
   begin_life(now, peer, generation_of(room_.state().scalars().members, header.site));
   if (header.generation > known.generation && header.mode != NodeMode::quarantined) {
+    peer.rejoin_seen_at = now.boot;
     return Errc::superseded;  // what this node knows of it: see on_log_frame()
   }
   reinstate(now, peer, header);

@@ -28,6 +28,8 @@ struct PeerView {
   /// It came back with less than it had kept: it is not listened to, until it is taken in anew.
   bool forgot = false;
   bool has_joined = false;  ///< it was heard to be in the life that is remembered of it
+  /// When it was last heard after a rejoin that this node has not applied; 0: there is none.
+  BootTime rejoin_seen_at;
   PeerMemory memory;
   BootTime boot_seen_at;  ///< when memory.boot was first heard
   Bits128 before;         ///< who spoke for it when the life began that is remembered of it

@@ -161,9 +161,9 @@ bool Archives::is_overdue(Now now) const {
 bool Archives::can_answer(Now now, SiteId site) const {
   const auto peer = peers_.all().find(site);
   if (peer == peers_.all().end()) return false;
-  if (!peers_.is_silent(now, peer->second) || site == replica_.leader()) return true;
-  return peer->second.mode != NodeMode::quarantined &&
-         shell_.links.routes().is_receiving(now.boot, site);
+  const BootTime seen = peer->second.rejoin_seen_at;
+  return !peers_.is_silent(now, peer->second) ||
+         (seen && now.boot - seen < settings_.site_unreachable);
 }
 
 /// The next peer in turn that is heard; 0: none is.

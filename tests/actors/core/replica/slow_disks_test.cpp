@@ -89,12 +89,11 @@ TEST(SlowDisks, AVoteThatIsSyncedAfterItsLeaderFailedDoesNotDelayTheNextElection
     c.pass(election_max);
     c.tick(1);
     c.deliver();
-    c.run(7_s);
     ASSERT_TRUE(c[1].is_leader());
     ASSERT_EQ(c[2].leader(), SiteId{1});
     c.crash(1);
     if (is_loss_reported) c[2].peer_lost(c.now(), SiteId{1});
-    c.run(election_max);
+    c.run(7_s);
     c.release_disk(2);
     c.run(election_max * 3);
     EXPECT_TRUE(c[2].is_leader() || c[3].is_leader()) << is_loss_reported;

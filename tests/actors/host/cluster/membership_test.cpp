@@ -313,6 +313,25 @@ TEST(Membership, AVoterThatWasAwayTakesTheSnapshotOfALeaderThatBeganANewLife) {
   follow_a_leader_of_a_new_life({.snapshot_log_bytes = 16 * 1024, .trailing_bytes = 4 * 1024}, 60);
 }
 
+TEST(Membership, AVoterAnswersALeaderThatItRefusedBeforeThatLeadersRejoin) {
+  Federation f;
+  Cluster& c = f.c;
+  c.run(4_s);
+  const SiteId leader = c.leader(), behind = c.follower();
+  bool has_rejoined = false;
+  c.on_delivery = [&](SiteId from, SiteId to, codec::PeerFrame& frame) {
+    if (from != leader || to != behind) return;
+    ++frame.header.boot.value;  // a restart with an empty log
+    frame.header.held = {};
+    frame.header.generation = has_rejoined;
+  };
+  ASSERT_TRUE(c.run_until([&] { return c.host(behind).peers().at(leader).forgot; }));
+  f.submit("missed", 3);
+  ASSERT_FALSE(c.agrees(500_ms));
+  has_rejoined = true;
+  EXPECT_TRUE(c.run_until([&] { return c.host(leader).replica().is_caught_up(behind); }));
+}
+
 TEST(Membership, AVoterElectsARejoinedCentreWhoseAdditionItHasNotApplied) {
   Federation f;
   Cluster& c = f.c;
