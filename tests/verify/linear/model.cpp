@@ -491,6 +491,10 @@ bool Model::numbered_blurred(const Proposal& p, const Answer* seen, Session& s, 
                        seen->code == Errc::no_session || seen->code == Errc::old_request ||
                        seen->code == Errc::request_reused;
   if (refused) return false;
+  if (s.blurred) {  // an answer does not name the session's entry node
+    s.door = {};
+    s.lost = false;
+  }
   s.blurred = false;
   s.alive = true;
   s.incarnation = p.incarnation;

@@ -54,6 +54,23 @@ TEST(Undecided, AnUnansweredAttachMayHaveSetTheAcceptMode) {
   }
 }
 
+TEST(Undecided, AReaderMayHaveChangedItsEntryNodeWhileItsSessionWasUnknown) {
+  for (const SiteId entry_node : {SiteId{2}, Story::lyon}) {
+    Story night;
+    night.node(SetLevel{Level{3}});
+    night.attach(Story::bob, 5, Role::reader, 4);
+    if (entry_node != Story::lyon) night.silence(night.last());
+    night.node(ReaderContact{Story::bob, {4}, false});
+    night.ask(Story::bob, SetReader{ReaderMode::free, AcceptMode::manual});
+    night.entry(night.last()).door = entry_node;
+    night.node(ReaderContact{Story::bob, {4}, false});  // only the entry node may say so
+    night.prepare(3);
+    night.given(night.last(), Story::exam(3), Story::bob);
+    const Findings found = sweep(night.h);
+    EXPECT_EQ(found.ok(), entry_node != Story::lyon) << words(found);
+  }
+}
+
 TEST(Undecided, ANumberThatWasUsedForSomethingElseSaysNothingOfWhatWasAsked) {
   Story s;
   Reply& late = s.again(24);  // something else came late with that number, and is told so
