@@ -193,7 +193,9 @@ void Network::set_link(SiteId from, SiteId to, bool up) {
 
 void Network::tell_again(SiteId site) {
   for (std::uint16_t i = 1; i <= sites_; ++i) {
-    if (i != site.value && link(site, {i}).up) tell(site, {i}, true);
+    // No handshake succeeds on a broken path, even before its connection has timed out.
+    const Link& own = link(site, {i});
+    if (i != site.value && own.up && own.wanted) tell(site, {i}, true);
   }
 }
 
