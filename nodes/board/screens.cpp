@@ -129,6 +129,7 @@ void Screens::on_message(std::uint64_t number, std::string_view text) {
   Login* login = login_service_.login(screen.request);
   User* user = login ? login_service_.user_of(*login) : nullptr;
   if (!user) return log_out(number);
+  user->connection->on_heartbeat(screen.listener);
   const auto active = beat.find("active"), mark = beat.find("mark");
   login_service_.lock_if_idle(*login);
   if (active != beat.end() && *active == true && !login->is_locked) login->active = now;

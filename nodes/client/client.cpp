@@ -358,6 +358,8 @@ void Client::forget(Session& gone) {
   sessions_.erase(at);
 }
 
+void Client::renew(Session& session) { local_->renew(session); }
+
 void Client::renamed(SessionId, Session& session) { by_id_[session.id()] = &session; }
 
 Session* Client::session(SessionId id) const {

@@ -116,6 +116,8 @@ class Client : private Lane {
   Session& open(SessionWish wish, SessionHandler handler);
   /// Ends a session here, without a Detach: send one before, if it is to end in the room too.
   void forget(Session& session);
+  /// Renews a live session ahead of time, to learn now whether another login has taken it over.
+  void renew(Session& session);
 
   /// Follows a desk without a session (Desk::all). `on_events(gap, events)`: with `gap`, events
   /// before were lost and `events` is the view. @param from Cursor; 0: from now.

@@ -234,6 +234,12 @@ void LocalLink::forget(Session& session) {
   }
 }
 
+void LocalLink::renew(Session& session) {
+  session.renew_early();
+  const auto found = pairs_.find(&session);
+  if (found != pairs_.end() && found->second->local()) found->second->local()->renew_early();
+}
+
 // Queries.
 
 void LocalLink::send_query(RoomKind room, Query query, Reply done) {

@@ -39,6 +39,7 @@ class LocalLink {
 
   Session& open(const SessionWish& wish, SessionHandler handler);
   void forget(Session& session);
+  void renew(Session& session);
   void subscribe(std::uint32_t number, Desk desk, LogIndex from, Client::OnEvents on_events,
                  SessionId session);
   void unsubscribe(std::uint32_t number);

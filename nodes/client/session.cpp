@@ -408,6 +408,10 @@ void Session::renew() {
                    wish_.reports_contact ? contact_timeout : 0_ms});
 }
 
+void Session::renew_early() {
+  if (state_ == State::live) renew();
+}
+
 void Session::on_forgotten() {
   if (wish_.reports_contact && state_ == State::live) lane_.push(Renew{id_, incarnation_, 0, 1_ms});
 }

@@ -170,6 +170,8 @@ class Session {
     return unanswered_here() > 0 ||
            (wish_.reports_contact && state_ == State::live && unanswered_renewals_ > 2);
   }
+  /// See Client::renew().
+  void renew_early();
   void on_forgotten();
   void on_connected();
   void on_disconnected();

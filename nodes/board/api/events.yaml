@@ -5,8 +5,8 @@ paths:
       operationId: openEvents
       summary: A WebSocket that opens a session in one of your roles, and carries its events
       description: >-
-        Each message from the board is an `EventMessage`. Send a `Heartbeat` every few seconds: after 12 seconds without
-        one the board closes the socket. A reader is then out of contact, as they are 5 seconds after closing their last
+        Each message from the board is an `EventMessage`. Send a `Heartbeat` at once, then every few seconds: after 12 seconds
+        without one the board closes the socket. A reader is then out of contact, as they are 5 seconds after closing their last
         socket: they get no offers, keep their mode for an hour, and lose a held exam when its lease ends.
         A request that is no WebSocket upgrade gets 404. One key can have 64
         sockets, and after 64 at once can open two a second; beyond that the reply is 503 `busy`.

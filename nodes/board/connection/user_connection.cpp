@@ -41,6 +41,8 @@ constexpr Millis reader_grace{4'000};   ///< the node adds a second
 constexpr Millis mode_lasts = 1_h;      ///< out of contact, as in the room
 /// Any later, the attempt could take over a session that the reader has opened elsewhere.
 constexpr Millis leaving_timeout{5'000};
+/// From when a socket opens. Any later, the other login may be the more recent one.
+constexpr Millis takeover_check_timeout{2'000};
 constexpr Millis pump_time_max{5};  ///< then other users have their turn
 
 }  // namespace
@@ -116,6 +118,7 @@ void UserConnection::pump() {
     (void)client_->poll(0_ms);  // its only fault is a history that cannot be written: there is none
     has_more = client_->has_more();
   } while (has_more && client::boot_now() < end);
+  resolve_withheld_losses();
   close_absent_sessions();
   const client::Wires wires = client_->wires();
   if (wires.number != wires_ || wires.frames < 0) {
@@ -236,35 +239,67 @@ client::SessionHandler UserConnection::handler(Role role) {
     }
   };
   handler.lost = [this, role](client::Session& lost, const Answer& answer) {
-    const bool cannot_resume = lost.wish().id && lost.incarnation() == lost.wish().incarnation;
-    if (cannot_resume) return void(session(role));
-    if (role == Role::reader) {
-      automatic_ = {};
-      duty_ = Duty::off;
-    }
-    for (auto& [number, watch] : listeners_) {  // the node would refuse each renewal of these
-      if (watch.listener.role == role && watch.subscription != 0) {
-        client_->unsubscribe(std::exchange(watch.subscription, 0));
-      }
-    }
-    notify(role, {{"op", "lost"},
-                  {"code", errc_name(answer.code)},
-                  {"text", vigie::text_of(Error{answer.code, answer.text, answer.reason},
-                                          Language::french)}});
+    on_lost(role, lost, answer);
   };
   handler.lease_over = [this, role](client::Session&) { notify(role, {{"op", "lease_over"}}); };
   handler.kept = [this, role](client::Session&, const Command& command) {
     const auto at = role_sessions_[role].kept.find(report_in(command));
     if (at != role_sessions_[role].kept.end() && at->second) std::exchange(at->second, {})();
   };
+  handler.lease = [this, role](client::Session& session) {
+    for (auto& [number, watch] : listeners_) {
+      if (watch.listener.role == role) watch.checks_until = {};
+    }
+    note_accept_mode(session);
+  };
   if (role != Role::reader) return handler;
-  handler.lease = [this](client::Session& reader) { note_accept_mode(reader); };
   handler.reader = [this](client::Session& reader, const ReaderState& state) {
     note_accept_mode(reader);
     if (std::exchange(state_at_, state.at) != state.at) state_received_ = client::boot_now();
     for (const auto& [number, watch] : std::map(listeners_)) send_state(watch.listener, state);
   };
   return handler;
+}
+
+void UserConnection::on_lost(Role role, const client::Session& lost, const Answer& answer) {
+  const bool cannot_resume = lost.wish().id && lost.incarnation() == lost.wish().incarnation;
+  if (cannot_resume) return void(session(role));
+  if (role == Role::reader) {
+    automatic_ = {};
+    duty_ = Duty::off;
+  }
+  const Error error{answer.code, answer.text, answer.reason};
+  const Json message = {{"op", "lost"},
+                        {"code", errc_name(answer.code)},
+                        {"text", vigie::text_of(error, Language::french)}};
+  for (auto& [number, watch] : listeners_) {
+    if (watch.listener.role != role) continue;
+    // The node would refuse each renewal of the subscription.
+    if (watch.subscription != 0) client_->unsubscribe(std::exchange(watch.subscription, 0));
+    const bool is_new = answer.code == Errc::superseded && client::boot_now() < watch.checks_until;
+    watch.withheld_loss = is_new ? message : Json();
+  }
+  for (const auto& [number, watch] : std::map(listeners_)) {
+    if (watch.listener.role != role || !watch.withheld_loss.is_null()) continue;
+    watch.listener.on_message(message);
+  }
+}
+
+/// Runs after the poll, in which the SDK answers the lost session's commands to a local room.
+void UserConnection::resolve_withheld_losses() {
+  std::vector<std::pair<Listener, Json>> too_late;
+  for (auto& [number, watch] : listeners_) {
+    if (!watch.has_heartbeat || watch.withheld_loss.is_null()) continue;
+    Json loss = std::exchange(watch.withheld_loss, {});
+    if (client::boot_now() < std::exchange(watch.checks_until, {})) {
+      open_session(watch.listener.role);
+    } else {
+      too_late.emplace_back(watch.listener, std::move(loss));
+    }
+  }
+  for (const auto& [listener, loss] : too_late) {
+    if (!find_session(listener.role)) listener.on_message(loss);
+  }
 }
 
 void UserConnection::note_accept_mode(const client::Session& reader) {
@@ -320,10 +355,17 @@ std::uint64_t UserConnection::listen(Listener listener, LogIndex from) {
   if (mine.state() == client::Session::State::live) {
     watch.listener.on_message({{"op", "attached"}, {"site", client_->site_of()}});
     follow(watch, mine);
+    watch.checks_until = client::boot_now() + takeover_check_timeout;
+    client_->renew(mine);
   }
   if (const auto state = mine.reader_state()) send_state(watch.listener, *state);
   soon();
   return number;
+}
+
+void UserConnection::on_heartbeat(std::uint64_t number) {
+  const auto at = listeners_.find(number);
+  if (at != listeners_.end() && !std::exchange(at->second.has_heartbeat, true)) soon();
 }
 
 void UserConnection::leave(std::uint64_t number, Millis grace_max) {

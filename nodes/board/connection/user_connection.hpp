@@ -66,6 +66,10 @@ class UserConnection {
 
   /// @param from Cursor to go on from; 0: begins with a view. @return A number for leave().
   std::uint64_t listen(Listener listener, LogIndex from);
+  /// A new listener is a login, but the session that it joins may have been taken over since its
+  /// last renewal. listen() checks that, and the listener's heartbeat takes the session back. The
+  /// heartbeat is needed because a board that was frozen also opens sockets that were abandoned.
+  void on_heartbeat(std::uint64_t number);
   /// @param grace_max Limits how long a reader stays in contact, for a page that is reloading.
   void leave(std::uint64_t number, Millis grace_max = 1_h);
   /// Whether there is a listener, or a reader's page may be reloading.
@@ -109,6 +113,9 @@ class UserConnection {
     std::uint32_t subscription = 0;
     SessionId session;
     LogIndex cursor;
+    BootTime checks_until{};  ///< see on_heartbeat(); cleared by a renewal
+    Json withheld_loss{};     ///< the `lost` message that the check gave, until a heartbeat
+    bool has_heartbeat = false;
   };
 
   void open();
@@ -131,6 +138,8 @@ class UserConnection {
   void send_state(const Listener& listener, ReaderState state) const;
   void finish_connect(const Result<PersonId>& who);
   client::SessionHandler handler(Role role);
+  void on_lost(Role role, const client::Session& lost, const Answer& answer);
+  void resolve_withheld_losses();
   void follow(Watch& watch, const client::Session& session);
   /// The `majority` message.
   Json service_message() const;

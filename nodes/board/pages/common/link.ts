@@ -211,6 +211,7 @@ export class Link {
     }
     if (message.op === 'ask') return this.beat();
     if (message.op === 'logged_out') changeAccess('log_in', message.why);
+    if (message.op === 'unlocked') this.beat(); // as on opening, to take the session back
     if (message.op === 'locked' || message.op === 'unlocked') return changeAccess(message.op);
     if (message.op === 'attached')
       this.set({centre: message.site, centreUp: true, isAttached: true, lost: ''});
