@@ -31,8 +31,7 @@ std::optional<Difference> patient_difference(const hl7::Sealed& before, const hl
       after.by_record && !chart_number(patient_of(before)).empty() &&
       (after.former.empty() || after.former == hl7::ins_index_entry(hl7::ins_number(after))) &&
       numbers < identity::Numbers::ins && numbers != identity::Numbers::weak;
-  if (is_moved || compare_names(known, now) == identity::Names::conflicting)
-    return Difference::other_patient;
+  if (is_moved || is_other_person(before, after)) return Difference::other_patient;
   if (is_other_sex(known, now) || !is_name_unchanged(known, now))
     return Difference::corrected_identity;
   return std::nullopt;

@@ -170,4 +170,11 @@ bool follow_merge(const Successor& successor, Request& request) {
   return is_theirs;
 }
 
+bool is_other_person(const hl7::Sealed& before, const hl7::Sealed& after) {
+  const identity::Names names = compare_names(before.identity, after.identity);
+  if (names != identity::Names::doubtful) return names == identity::Names::conflicting;
+  const std::string known = hl7::ins_number(before), now = hl7::ins_number(after);
+  return has_real_name(before.identity) && !known.empty() && !now.empty() && known != now;
+}
+
 }  // namespace vigie::hospital

@@ -63,4 +63,9 @@ hl7::Order forwarded_merge(hl7::Order message, const std::optional<Successor>& s
 /// @return false: a regulator must decide whose exam it is.
 bool follow_merge(const Successor& successor, Request& request);
 
+/// Whether replacing the identity `before` by `after` is more than a correction: the names
+/// conflict, or a namesake has another birth date and another INS. Matching still counts the
+/// namesake as possibly the patient, so that no hazard or cancellation is dropped.
+bool is_other_person(const hl7::Sealed& before, const hl7::Sealed& after);
+
 }  // namespace vigie::hospital

@@ -158,7 +158,7 @@ class PatientUpdate {
     incoming.facts_time = record_.facts_time;
     incoming.cut = record_.cut;
     const std::string name = hl7::other_identity(known_.identity, record_.identity);
-    if (is_outdated && renames_wholly()) {
+    if (is_outdated && is_other_person(known_, record_)) {
       hl7::note_unapplied(incoming, Concerns::of(Concern::patient),
                           hl7::outdated_item("Patient", name));
     } else if (is_outdated && identity::is_name_unchanged(known_.identity, record_.identity)) {
@@ -180,10 +180,6 @@ class PatientUpdate {
       return numbers_ == Numbers::own || match_ == identity::Match::same;
     const bool drops_number = order_.patient_number.empty() && !known_.identity.ipp.empty();
     return !names_conflict_ && !drops_number && !order_.moved;
-  }
-
-  bool renames_wholly() const {
-    return compare_names(known_.identity, record_.identity) == identity::Names::conflicting;
   }
 
   /// A merge holds whenever it arrives, unless a later one has undone it.
@@ -228,7 +224,7 @@ class PatientUpdate {
       request_.sealed =
           noted(request_.sealed, hl7::remark_item(hl7::Remark::same_patient, one, word));
     }
-    if (renames_wholly()) flag_sent_report();
+    if (is_other_person(known_, record_)) flag_sent_report();
     return for_record();
   }
 

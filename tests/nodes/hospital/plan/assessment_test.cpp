@@ -389,6 +389,24 @@ TEST_F(Ordered, AMovementIsQuietADepartureInformsAndAnotherPatientStops) {
   EXPECT_TRUE(exam().stops.unacked.contains(Concern::patient));
 }
 
+TEST_F(Ordered, ANamesakeWithAnotherBirthDateAndInsStopsTheExam) {
+  const auto patient = [](const std::string& ins, const std::string& birth_date) {
+    return "PID|1||1001^^^TIMONE^PI~" + ins +
+           "^^^ASIP-SANTE-INS-NIR&1.2.250.1.213.1.4.8&ISO^INS||AUBIN^Léa^^^^^L||" + birth_date +
+           "|F" + std::string(24, '|') + "VALI\r";
+  };
+  const std::string first_ins = "286040090045415", first_date = "19860402";
+  for (const std::string& ins : {first_ins, std::string("287010050045682")}) {
+    for (const std::string& date : {first_date, std::string("19870113")}) {
+      start(ExamState::protocolled, about("NW", left, patient(first_ins, first_date)));
+      h->take(from("GAM", "2105", patient(ins, date), "ADT^A08"));
+      EXPECT_EQ(exam().stops.unacked.contains(Concern::patient),
+                ins != first_ins && date != first_date)
+          << ins << ' ' << date;
+    }
+  }
+}
+
 TEST_F(Ordered, AUsedGivenNameOrAShortNumberFindsTheExamAndLeavesItsIdentity) {
   const std::string whole =
       "PID|1||001001^^^TIMONE^PI||AUBIN^Léa^^^^^L~MOREL^Suzanne^^^^^D||19800229|F";
