@@ -63,6 +63,7 @@ bool Centre::is_struck_locally() {
 
 void Centre::start() {
   if (process_ || stays_down_ || out_) return;
+  machine_.finish_reboot(world_.now());
   Birth birth;
   birth.site = site;
   birth.life = ++life_;

@@ -174,6 +174,25 @@ Outcome wiped_majority(const Options& options) {
   return rig.finish({});
 }
 
+/// The faults of a random run can end while a machine reboots, and the quorum may then need it.
+Outcome shortened_reboot(const Options& options) {
+  DirectedRig rig(options);
+  if (!rig.is_ok()) return rig.finish({});
+  const SiteId leader = rig.cluster.leader();
+  int spare_voters = voters_of(options.sites) / 2;
+  for (std::uint16_t i = 1; spare_voters > 0; ++i) {
+    if (i == leader.value) continue;
+    rig.isolate({i}, true);
+    --spare_voters;
+  }
+  rig.cluster.centre(leader).reboot(2 * minute);
+  rig.pass(2 * second);
+  rig.cluster.centre(leader).start();
+  const Time took = rig.await("a leader after the reboot", 10 * second,
+                              [&] { return static_cast<bool>(rig.cluster.leader()); });
+  return rig.finish("leader_after=" + seconds_text(took));
+}
+
 Outcome command_storm(const Options& options) {
   Cluster cluster(options);  // for its trace and findings: it does not run
   Outcome out;
@@ -207,6 +226,7 @@ const std::vector<DirectedRun>& directed_runs() {
       {"blocked_port", all, blocked_port},
       {"slow_disks", all, slow_disks},
       {"wiped_majority", all, wiped_majority},
+      {"shortened_reboot", {"lan", "wan"}, shortened_reboot},
       {"stored_change", all, stored_change},
       {"replay_behind_backlog", wide, replay_behind_backlog},
       {"replay_to_thin_leader", wide, replay_to_thin_leader},

@@ -2,6 +2,7 @@
 // clock that somebody may set. Centres and clients each have one.
 #pragma once
 
+#include <algorithm>
 #include <string>
 
 #include "messages/types/base/time.hpp"
@@ -36,6 +37,8 @@ class Machine {
     booted_ = now;
     ++boots_;
   }
+  /// A reboot that was planned to end later ends now: no process runs on a negative boot clock.
+  void finish_reboot(Time now) { booted_ = std::min(booted_, now); }
   std::string identity() const { return "run " + std::to_string(boots_); }
 
  private:
