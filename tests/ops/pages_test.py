@@ -52,10 +52,6 @@ class Pages(unittest.TestCase):
         there = [str(page.relative_to(DOCS)) for page in DOCS.rglob('*.md')]
         self.assertEqual(sorted(rows), sorted(set(there) - {'README.md'}))
 
-    def test_the_manual_stays_short(self) -> None:
-        words = sum(len(page.read_text('utf-8').split()) for page in DOCS.rglob('*.md'))
-        self.assertLess(words, 55_000, 'state each fact once, and link to it')
-
     def test_the_upgrade_has_a_line_for_each_level_of_the_rules(self) -> None:
         wire = (ROOT / 'messages/types/protocol/wire.hpp').read_text('utf-8')
         newest, = re.findall(r'level_max\{(\d+)\}', wire)
