@@ -217,6 +217,7 @@ struct ExamDetail : ExamRow {
   std::vector<DeliveryRow> deliveries;  ///< @tracked
   std::vector<TimelineRow> timeline;    ///< @tracked
   using ExamRow::checked;
+  using ExamRow::facts;
   using ExamRow::withheld;
   /// For the duty head: the readers that `direct` accepts now. @no_api
   std::optional<std::vector<DirectoryName>> assignable_readers;

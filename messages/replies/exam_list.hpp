@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "messages/replies/action.hpp"
+#include "messages/replies/released_facts.hpp"
 #include "messages/replies/reply.hpp"
 #include "messages/types/exam.hpp"
 #include "messages/types/person.hpp"
@@ -89,6 +90,9 @@ struct ExamRow {
   /// In a local room, the shared exam of which it is a copy. @tracked
   std::optional<ExamNumber> shared_exam;
   std::optional<Withheld> withheld;
+  /// For programs of release 0.2.0: inputs of that release's rules, such as `question_open`, for
+  /// the person who asks. Use `checked` instead. @no_api
+  std::optional<std::vector<Fact>> facts;
   /// If the query names a `role`: what the room accepts now from the person who asks. @no_api
   std::optional<CheckedActions> checked;
   /// The commands that you may send for the exam, as far as this reply shows. @board

@@ -33,6 +33,9 @@ bool marked(const Situation& s) {
 bool is_original(const Situation& s) { return s.exam.parent.empty(); }
 bool has_unread(const Situation& s) { return unread_count(s.exam, s.role) > 0; }
 bool has_question(const Situation& s) {
+  // A list without a role has neither checked actions nor details. Release 0.3.0 sends no facts.
+  if (s.exam.facts && std::ranges::count(*s.exam.facts, replies::Fact::question_open) > 0)
+    return true;
   return s.exam.state == ExamState::needs_info || s.checked(replies::ActionName::provide_info) ||
          (s.details && open_question(*s.details));
 }

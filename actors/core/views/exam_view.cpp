@@ -10,6 +10,7 @@
 #include "actors/core/room/rules/local_room.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 #include "actors/core/views/exam_actions.hpp"
+#include "actors/core/views/released_facts.hpp"
 #include "actors/core/views/studies_view.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/payload/sealed.hpp"
@@ -427,6 +428,7 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e, const Viewer& view
       delivery.detail = std::string(delivery_code(delivery.detail));
     }
   }
+  exam.facts = released_facts(v, e, viewer.person, disclosure);
   exam.checked = checked_actions(v, e, viewer, disclosure);
   if (disclosure == Disclosure::clinical) add_duty_choices(v, e, viewer, exam);
   return exam;

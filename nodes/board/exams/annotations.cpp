@@ -36,6 +36,7 @@ void annotate_row(const ExamAnnotator& asker, replies::ExamRow& row,
     }
   }
   row.checked.reset();
+  row.facts.reset();
 }
 
 void add_labels(replies::ExamDetail& exam) {

@@ -88,6 +88,10 @@ Result<void> check_reopening(const State& state, ExamId id);
 Refusal why_not_resent(const State& state, const Exam& exam, ReportVersion asked);
 Refusal check_read_here(const Attempt& ctx, const Exam& exam, bool is_shared);
 
+/// The hospital has not answered a question, whatever the exam's state is by now.
+bool is_asked(const State& state, const Exam& exam);
+/// R1: the sessions are the same, or regulate at the same post of a centre.
+bool is_one_unit(const State& state, SessionId a, SessionId b);
 /// T21: a Cancel only asks for the cancellation.
 bool needs_consent_to_cancel(Role role, const Exam& exam);
 /// T31: `own` can still become part of `into`.

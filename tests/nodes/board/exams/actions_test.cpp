@@ -7,6 +7,7 @@
 #include <map>
 
 #include "actors/core/room/visibility.hpp"
+#include "actors/core/views/exam_list.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "nodes/board/exams/annotations.hpp"
 #include "tests/actors/core/room/two_rooms.hpp"
@@ -45,7 +46,10 @@ replies::ExamDetail details_for(const Room& room, const Exam& exam, User user,
   replies::ExamDetail sent =
       views::exam_detail({room.state(), room.directory(), room.now()}, exam, viewer, disclosure);
   if (!room.state().exams().find(exam.id)) sent.archived = true;
-  if (is_older_node) sent.checked.reset();
+  if (is_older_node) {
+    sent.checked.reset();
+    sent.facts.reset();
+  }
   auto details = replies::read<replies::ExamDetail>(to_json(sent));
   annotator_for(room, user).annotate(details);
   return details;
@@ -187,6 +191,33 @@ TEST(Actions, AQuestionCanBeAnsweredAfterTheProtocol) {
   EXPECT_EQ(details_for(night.room, night.exam(exam), assistant).open_question, "Créatinine ?");
   ASSERT_EQ(night.requester().say(ProvideInfo{{exam, {}}, "80"}).code, Errc::ok);
   expect_offered(night, exam, assistant, ActionName::provide_info, false);
+}
+
+/// As GET exams gives it without `?role=`.
+replies::ExamRow first_row_for(const Room& room, User user) {
+  const views::View view{room.state(), room.directory(), room.now()};
+  const Viewer viewer = viewer_for(room, {user.person, Role::none});
+  const auto sent = views::exam_list_json(view, *views::select_exams(view, "", viewer), viewer);
+  replies::ExamRow row = replies::read<replies::ExamList>(sent).exams.at(0);
+  board::ExamAnnotator{room.directory(), room.directory().person(user.person)->name,
+                       set_of(user.role), Role::none, false}
+      .annotate(row);
+  return row;
+}
+
+TEST(Actions, AListWithoutARoleAllowsAnAnswerAfterTheProtocol) {
+  Night night;
+  const ExamId exam = night.submit("1");
+  const User assistant{p_assistant, Role::assistant};
+  night.regulator().claim(exam);
+  night.regulator().say(AskInfo{exam, "Créatinine ?"});
+  night.accepted(exam);
+  const replies::ExamRow asked = first_row_for(night.room, assistant);
+  EXPECT_EQ(std::ranges::count(*asked.allows, "provide_info"), 1);
+  EXPECT_FALSE(to_json(asked).contains("facts"));
+  ASSERT_EQ(night.requester().say(ProvideInfo{{exam, {}}, "80"}).code, Errc::ok);
+  const replies::ExamRow answered = first_row_for(night.room, assistant);
+  EXPECT_EQ(std::ranges::count(*answered.allows, "provide_info"), 0);
 }
 
 TEST(Actions, AnExamIsItsReadersAndThenOffersOnlyASecondOpinion) {

@@ -14,26 +14,6 @@ bool is_regulating(const Session& s) {
   return s.live && (s.role == Role::regulator || s.role == Role::assistant);
 }
 
-/// A question that its hospital has not answered, whatever the exam's state is by now.
-bool is_asked(const State& state, const Exam& exam) {
-  if (exam.state == ExamState::needs_info) return true;
-  const bool may = is_open(exam) && exam.state >= ExamState::requested;
-  const auto questions = std::count_if(exam.notes.begin(), exam.notes.end(), [](const Note& n) {
-    return n.event == static_cast<std::uint8_t>(EventKind::info_requested);
-  });
-  return may && levels::takes_late_answers(state.scalars().level) &&
-         questions > std::ssize(exam.answers);
-}
-
-/// The session and its pair's: who regulates at one post of a centre is one unit (R1).
-bool is_one_unit(const State& state, SessionId a, SessionId b) {
-  if (a == b) return true;
-  const Session* one = state.sessions().find(a);
-  const Session* other = state.sessions().find(b);
-  return one && other && is_regulating(*one) && is_regulating(*other) && one->site &&
-         !one->post.empty() && one->post == other->post && one->site == other->site;
-}
-
 /// The sender or the other member of their pair must have claimed the exam.
 Refusal check_claim(const Attempt& ctx, ExamId id) {
   const Exam* exam = ctx.state.exams().find(id);
@@ -70,6 +50,24 @@ void record_checklist(const Context& ctx, Exam& exam, const Checklist& given) {
 }
 
 }  // namespace
+
+bool is_asked(const State& state, const Exam& exam) {
+  if (exam.state == ExamState::needs_info) return true;
+  const bool may = is_open(exam) && exam.state >= ExamState::requested;
+  const auto questions = std::count_if(exam.notes.begin(), exam.notes.end(), [](const Note& n) {
+    return n.event == static_cast<std::uint8_t>(EventKind::info_requested);
+  });
+  return may && levels::takes_late_answers(state.scalars().level) &&
+         questions > std::ssize(exam.answers);
+}
+
+bool is_one_unit(const State& state, SessionId a, SessionId b) {
+  if (a == b) return true;
+  const Session* one = state.sessions().find(a);
+  const Session* other = state.sessions().find(b);
+  return one && other && is_regulating(*one) && is_regulating(*other) && one->site &&
+         !one->post.empty() && one->post == other->post && one->site == other->site;
+}
 
 void release_claim(Context& ctx, Exam& exam, const char* why) {
   exam.regulator_session = {};
