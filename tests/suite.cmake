@@ -135,6 +135,8 @@ vigie_script_test(ops/paging ops/paging_test.py unit 180)
 foreach(name json_keys package pages proofs rules setup suite)
   vigie_script_test(ops/${name} ops/${name}_test.py unit 60)
 endforeach()
+vigie_script_test(ops/public_names ops/public_names_test.py e2e 60
+                  RUNS vigie vigied vigie-board vigie-data vigie-pacs vigie-pdf)
 vigie_script_test(ops/layers ops/layers_test e2e 300)
 vigie_script_test(ops/lint ops/lint_test.py e2e 180)
 
