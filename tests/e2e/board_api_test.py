@@ -33,39 +33,6 @@ ROOT = Path(__file__).resolve().parents[2]
 README, GUIDE = ((ROOT / "nodes/board" / name).read_text("utf-8") for name in ("README.md", "api/README.md"))
 RELEASED = ROOT / "tests/released/board-cd5ae5e"
 PASSWORD = "une phrase assez longue"
-#: The routes of cd5ae5e in a possible order, each with a body and the keys of its reply. EXAM is an exam.
-RELEASED_ROUTES = (
-    ("GET me", None, "name person roles establishment site federation lock_after_ms now"),
-    ("GET directory", None, "version sites establishments people protocols rules"),
-    ("GET openapi.json", None, "openapi info paths components"),
-    ("GET status", None, "as_of served_by has_leader duty sites keys_ending overflowing now"),
-    ("GET exams?of=open&sort=deadline_at&page=1&size=20&role=regulator", None,
-     "as_of complete total exams now"),
-    ("GET exams/EXAM?role=regulator", None, "exam state allows sealed notes reports deliveries timeline now"),
-    ("GET why/EXAM", None, "exam state text decisions now"),
-    ("GET readers?of=101", None, "as_of readers now"),
-    ("GET roster?of=7", None, "as_of binds understaffed shifts now"),
-    ("GET incidents", None, "as_of complete late parked deliveries kept images tasks centres now"),
-    ("GET figures?of=paca", None, "as_of area establishments classes now"),
-    ("GET kept", None, "as_of kept now"),
-    ("POST requests", {"establishment": "ch-gap", "modality": "CR", "phoned": True},
-     "code exam index duplicate"),
-    ("POST commands/claim?role=regulator", {"exam": "EXAM"}, "code exam index duplicate"),
-    ("POST commands/refuse", {"exam": "EXAM", "reason": "doublon", "calledBack": True},
-     "code index duplicate"),
-    ("PUT drafts/EXAM", {"text": "Après relecture", "version": 1}, "code kept_at"),
-    ("GET drafts/EXAM", None, "content"),
-    ("GET drafts", None, "drafts"),
-    ("DELETE drafts/EXAM", None, "code"),
-    ("POST lock", None, "code"),
-    ("POST unlock", {"password": PASSWORD}, "code"),
-    ("POST logout", None, "code"))
-RELEASED_COMMANDS = """submit amend cancel claim release_claim ask_info provide_info accept refuse
-    acquisition_started images_progress acquisition_complete set_reader accept_offer decline_offer release
-    preliminary sign settle_late set_level apply_directory change_site revise_protocol ack_protocol
-    set_urgency hold resume suspend want_images take_over direct pin answer_cancel tell_result revise_report
-    ack_critical close_task link_order ask_read take_duty offer_duty hand_over add_finding set_site set_away
-    set_shift bypass reopen rotate_key""".split()
 RELEASED_PASSWORD = "password of the released sample"
 TIMEOUT = 90  # seconds
 READER, OTHER_READER, REGULATOR, TECHNOLOGIST = "101", "103", "201", "301"
@@ -388,17 +355,32 @@ class Routes(BusyRoom):
         event_stream.socket.send(json.dumps({"op": "beat", "a": [{}] * 2000}))
         self.assertTrue(event_stream.is_over.wait(TIMEOUT))
 
-    def test_the_released_routes_still_work(self):
-        self.assertLessEqual({("POST", "commands/" + name) for name in RELEASED_COMMANDS},
-                             set(self.description.operations))
-        exam, browser = self.request(self.at(HOSPITAL)), Board(self.address)
-        self.ok(browser, "POST login", {**self.account("régulateur 3"), "post": ""})
-        self.first(self.listen(browser, "regulator"), "view")
-        for request, body, keys in RELEASED_ROUTES:
-            body = json.loads(json.dumps(body).replace("EXAM", exam))
-            reply = self.ok(browser, request.replace("EXAM", exam), body)
-            self.assertLessEqual(set(keys.split()), set(reply), request)
+    def test_a_session_of_a_released_program_gets_its_optional_keys_and_no_warning(self):
+        """Validation checks the required keys, and the test ops/public_names that they stay required."""
+        def send(request: str, body: dict | None = None) -> set[str]:
+            reply = self.ok(browser, request, body)
             self.assertNotIn("request_warnings", reply, request)
+            return set(reply)
+
+        exam, browser = self.request(self.at(HOSPITAL)), Board(self.address)
+        send("POST login", {**self.account("régulateur 3"), "post": ""})
+        self.first(self.listen(browser, "regulator"), "view")
+        self.assertIn("rules", send("GET directory"))
+        self.assertLessEqual({"openapi", "info", "paths", "components"}, send("GET openapi.json"))
+        self.assertLessEqual({"sealed", "notes"}, send(f"GET exams/{exam}?role=regulator"))
+        self.assertIn("kept_at", send(f"PUT drafts/{exam}", {"text": "Après relecture", "version": 1}))
+        for target in ("me", "status", "exams?of=open&sort=deadline_at&page=1&size=20&role=regulator",
+                       f"why/{exam}", "readers?of=101", "roster?of=7", "incidents", "figures?of=paca", "kept",
+                       "drafts", f"drafts/{exam}"):
+            send(f"GET {target}")
+        send(f"DELETE drafts/{exam}")
+        phoned = {"establishment": "ch-gap", "modality": "CR", "phoned": True}
+        self.assertIn("exam", send("POST requests", phoned))
+        self.assertIn("exam", send("POST commands/claim?role=regulator", {"exam": exam}))
+        send("POST commands/refuse", {"exam": exam, "reason": "doublon", "calledBack": True})
+        send("POST lock")
+        send("POST unlock", {"password": PASSWORD})
+        send("POST logout")
         self.refused(401, "log_in", browser, "GET me")
 
     def test_the_account_routes(self):

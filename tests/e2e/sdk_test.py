@@ -10,12 +10,9 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
+from public_names.releases import released, versions  # noqa: E402
 
 EXAMPLE = Path(__file__).resolve().parents[1] / "released/sdk/example-04089d81.tar.xz"
-RELEASED_VERSIONS = ("0.1", "0.1.0", "0.2", "0.2.0", "0.3", "0.3.0")
-RELEASED_TYPES = """area assert assessment calendar command directory event exam exam_command exam_message
-    guard_command ids imaging_command limits local_command memo person privacy_command reason result roster
-    set study time wire""".split()
 
 
 class ReleasedExample(demo.Case):
@@ -31,9 +28,10 @@ class ReleasedExample(demo.Case):
         with tarfile.open(EXAMPLE) as archive:
             archive.extractall(work / "example")
         with open(work / "example/main.cpp", "a", encoding="utf-8") as source:
-            source.writelines(f'#include "messages/types/{name}.hpp"\n' for name in RELEASED_TYPES)
+            source.writelines(f'#include "{path}"\n' for path in released("header") if path.endswith(".hpp"))
+        numbers = [number for version in versions() for number in (version, version.rpartition(".")[0])]
         (work / "versions.cmake").write_text(
-            "".join(f"find_package(Vigie {version} REQUIRED)\n" for version in RELEASED_VERSIONS))
+            "".join(f"find_package(Vigie {number} REQUIRED)\n" for number in numbers))
         # An unoptimised library contains the precompiled header's code, some of which cannot be linked.
         is_release = "VIGIE_OPTIMISE:BOOL=ON" in Path(demo.BIN, "../CMakeCache.txt").read_text("utf-8")
         self.succeed("cmake", "-GNinja", "-S", work / "example", "-B", work / "build",
