@@ -1,9 +1,14 @@
-// Released levels are frozen: any command about an exam, in any state, gives the state, reply and
-// events that release 0.2.0 gave. The hashes come from that release's rules. If this generator or
-// night.hpp's directory must change, record them again with those rules, never with today's.
+// Released levels are frozen: the same commands give the state, replies and events that the release
+// gave. The hashes up to level 10 come from the rules of 0.2.0, and those of level 11 from 0.3.0.
+//
+// If a hash changes, put the changed rule behind a predicate of the open level (levels.hpp). If a
+// generator or night.hpp's directory must change, record the hashes again with the release's rules,
+// never with today's (tests/released/README.md). tests/e2e/released_test.py reads both tables.
 #include <random>
 
 #include "tests/actors/core/room/night.hpp"
+#include "tests/actors/core/room/rules/frozen/random_histories.hpp"
+#include "tests/actors/core/room/rules/frozen/scripted_histories.hpp"
 
 namespace vigie::room::test {
 namespace {
@@ -140,11 +145,25 @@ TEST(FrozenLevels, AnyCommandHasTheResultThatItHadInTheRelease) {
   const std::pair<Level, std::uint64_t> recorded[] = {{{1}, 14333392029564143858u},
                                                       {{8}, 10740872101841125081u},
                                                       {{9}, 2916716328934190854u},
-                                                      {{10}, 4724699239938987164u}};
+                                                      {{10}, 4724699239938987164u},
+                                                      {{11}, 2923525131311188960u}};
   for (const auto& [level, expected] : recorded) {
     std::uint64_t hash = 0;
     for (std::uint64_t seed = 1; seed <= 40; ++seed) hash = FrozenNight(level, seed).run(hash);
     EXPECT_EQ(hash, expected) << "level " << level.value;
+  }
+}
+
+TEST(FrozenLevels, WholeHistoriesHaveTheResultsThatTheyHadInTheRelease) {
+  const struct {
+    Level level;
+    std::uint64_t random, scripted;
+  } recorded[] = {{{11}, 6522495131973682197u, 2770103101899970241u}};
+  for (const auto& [level, random, scripted] : recorded) {
+    std::uint64_t hash = 0;
+    for (std::uint64_t seed = 1; seed <= 300; ++seed) hash += frozen::random_history(level, seed);
+    EXPECT_EQ(hash, random) << "level " << level.value;
+    EXPECT_EQ(frozen::scripted_histories(level), scripted) << "level " << level.value;
   }
 }
 
