@@ -99,6 +99,13 @@ void check_stops(Check& check, const Exam& e) {
                "T44 after the protocol, an unreviewed stop is a task", e);
 }
 
+/// An announced exam is only listed. It is admitted or refused once it is ordered.
+bool is_outside_waiting_room(const Exam& e) {
+  if (e.state == ExamState::refused) return true;
+  const bool is_dormant = e.state == ExamState::held || e.state == ExamState::cancelled;
+  return is_dormant && has(e.flags, ExamFlag::announced);
+}
+
 void check_exam(Check& check, const Exam& e) {
   check_stops(check, e);
   check_studies(check, e);
@@ -125,7 +132,7 @@ void check_exam(Check& check, const Exam& e) {
       "T24 what is set aside is its reader's", e);
   check.expect((e.state == ExamState::held) == (e.held_from != ExamState::none),
                "T22 what is on hold knows where it goes on", e);
-  check.expect(e.request.modality != Modality::us || e.state == ExamState::refused,
+  check.expect(e.request.modality != Modality::us || is_outside_waiting_room(e),
                "O5 ultrasound never enters the waiting room", e);
   const auto finals = std::count_if(e.reports.begin(), e.reports.end(),
                                     [](const Report& r) { return r.kind == ReportKind::final_; });
@@ -135,6 +142,8 @@ void check_exam(Check& check, const Exam& e) {
     check.expect(e.purpose != Purpose::none, "a child has a purpose", e);
     return;  // it came by no order
   }
+  // Its key may have passed to a call, which drops the key when it is linked to its written order.
+  if (is_ended_unread(e.state) && !state.orders().contains(e.id)) return;
   const OrderRecord* order = state.order_of(order_hash(e.request.key));
   check.expect(order != nullptr, "I8 an exam has its order key", e);
   check.expect(!order || order->exam == e.id || order->generation > e.generation,

@@ -283,4 +283,10 @@ constexpr bool keeps_protocol_details(Level level) { return level >= Level{11}; 
 /// A call or form that arrived before an outage was detected is also checked for duplicates.
 constexpr bool finds_twins_before_cut(Level level) { return level >= Level{11}; }
 
+// Level 12.
+
+/// A request without a modality is not joined to an announced ultrasound, whose modality it would
+/// take into the waiting room (T2).
+constexpr bool refuses_joined_ultrasound(Level level) { return level >= Level{12}; }
+
 }  // namespace vigie::room::levels

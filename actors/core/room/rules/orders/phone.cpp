@@ -110,6 +110,10 @@ Refusal check_join(const Attempt& ctx, const Exam& found, const LinkOrder& comma
   }
   if (is_ended_unread(found.state)) return wrong_state(found);
   if (!may_join(ctx, *own, found)) return wrong_state(*own);
+  const bool becomes_ultrasound =
+      found.request.modality == Modality::unknown && own->request.modality == Modality::us;
+  if (becomes_ultrasound && levels::refuses_joined_ultrasound(ctx.level()))
+    return refuse(Errc::modality_excluded);
   return {};
 }
 
