@@ -13,6 +13,7 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
+from pacs_rig import order_message  # noqa: E402
 
 RELEASED = Path(__file__).resolve().parents[1] / "released/backup-cd5ae5e"
 
@@ -105,6 +106,21 @@ class Backup(Case):
         self.assertRegex(nodes.vigie("incidents"), "RESEND ch-gap: .* marseille .* to the recovery")
         nodes.vigie("submit", "-e", "mesa-xyz", "-o", "AFTER")
         self.comes_back("bordeaux")
+
+    def test_an_announced_ultrasound_is_backed_up_and_restored(self):
+        nodes, key = self.nodes, self.nodes.path("safe.key")
+        status = order_message("US1", "A1", "P1", status="IP", modality="US", procedure="^Echographie")
+        with socket.create_connection(("127.0.0.1", nodes.port("lyon", "ch-gap-ris")), 30) as feed:
+            feed.sendall(b"\v" + status + b"\x1c\r")
+            self.assertIn(b"MSA|AA|", feed.recv(65536))
+        nodes.stop("lyon")
+        nodes.vigie("key", "new", key, config=None)
+        nodes.vigie("journal", "verify", self.data("lyon"), config=None)
+        nodes.vigie("backup", self.data("lyon"), nodes.path("backup"), "--to", key, config=None)
+        nodes.vigie("restore", nodes.path("backup"), nodes.path("restored"), "--key", key, config=None)
+        original, restored = (nodes.ask("journal", "replay", folder, config=None)
+                              for folder in (self.data("lyon"), nodes.path("restored")))
+        self.assertEqual((restored["digest"], restored["exams"]["HELD"]), (original["digest"], 1))
 
     def rotate_lyons_key(self):
         """As runbook-keys.md. @return The file of the old key."""

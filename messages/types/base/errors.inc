@@ -112,3 +112,9 @@ ERRC(78, quarantined, "quarantined", "this node is quarantined: it may have lost
 ERRC(79, apply_halted, "apply_halted", "this node halted before a log entry that crashes it",
      "use another centre; install a fixed vigied: ops/docs/runbook-apply-halted.md",
      "ce nœud s'est arrêté avant une entrée")
+ERRC(80, disk_stalled, "disk_stalled", "this node's disk has stalled",
+     "use another centre; repair the disk: ops/docs/runbook-alerts.md#vigiediskstalled",
+     "le disque de ce centre ne répond plus")
+ERRC(81, program_fault, "program_fault", "a fault in Vigie prevents this",
+     "work by phone, and report the fault to the developers",
+     "une erreur de Vigie l'empêche : téléphonez")

@@ -94,6 +94,8 @@ int exit_code(Errc code) {
     case Errc::io_error:
     case Errc::disk_full:
       return io_error;
+    case Errc::program_fault:
+      return software;
     case Errc::bad_configuration:
     case Errc::foreign_folder:
       return configuration;

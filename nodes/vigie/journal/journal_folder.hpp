@@ -34,20 +34,23 @@ int damaged(const Globals& globals, const Error& error);
 
 /// A room built again from snapshot and log.
 struct Replayed {
-  std::uint64_t entries = 0;            ///< applied
-  std::uint64_t compared = 0;           ///< digests that Checkpoints in the log speak of
-  std::uint64_t differing = 0;          ///< of them
-  std::vector<room::ArchiveEnd> ends;   ///< where the archive may end, from the snapshot on
-  std::vector<std::string> violations;  ///< of the room's invariants, at the end
-  room::Room room;                      ///< at the end
+  std::uint64_t entries = 0;           ///< applied
+  std::uint64_t compared = 0;          ///< digests that Checkpoints in the log speak of
+  std::uint64_t differing = 0;         ///< of them
+  std::vector<room::ArchiveEnd> ends;  ///< where the archive may end, from the snapshot on
+  room::Room room;                     ///< at the end
 };
 
 /// Says nothing. @errors Errc::corrupt: names the entry or the chunk. Errc::wrong_version: an entry
 /// of a newer vigied.
 Result<Replayed> replay_silently(const storage::Journal& journal);
 
-/// Reads all of it, as `vigie journal verify`. @errors Errc::corrupt: the first thing that is
-/// wrong.
+/// The room as of the snapshot; an empty one if there is none. @errors Errc::corrupt.
+Result<room::Room> load_snapshot(const storage::Journal& journal);
+
+/// What a backup needs: every checksum, the hash chain, and a snapshot that loads and matches the
+/// archive. It applies no entry, so no rule can fail it, nor can an entry that crashes the node.
+/// @errors Errc::corrupt: the first damage.
 Result<void> verify_journal(const storage::Journal& journal);
 
 /// Adds `kept` below `journal`.

@@ -33,13 +33,8 @@ struct Wish {
   bool is_silent = false;
 };
 
-Result<room::Room> load_snapshot(const storage::Journal& journal) {
-  if (!journal.snapshot()) return room::Room{};
-  return room::load_room([&](auto number) { return journal.read_snapshot_chunk(number); });
-}
-
-Error at_entry(LogIndex index, const std::string& what) {
-  return {Errc::corrupt, "entry " + std::to_string(index.value) + ": " + what};
+Error at_entry(Errc code, LogIndex index, const std::string& what) {
+  return {code, "entry " + std::to_string(index.value) + ": " + what};
 }
 
 class Replay {
@@ -50,7 +45,7 @@ class Replay {
     period_ = {next(room_.applied()), room_.applied(), room_.now(), room_.now()};
   }
 
-  /// @errors Errc::wrong_version: of a newer vigied. Errc::corrupt: what the room must never be.
+  /// @errors Errc::wrong_version: of a newer vigied. Errc::program_fault: a broken invariant.
   Result<void> apply(const LogEntry& entry, bool is_last) {
     room::Effects effects;
     if (auto applied = apply_one(entry, effects); !applied) return applied;
@@ -68,15 +63,15 @@ class Replay {
     if (broken.empty()) return {};
     const std::string since = " (or one of the " + std::to_string(before) +
                               " entries before it; narrow it down with --to)";
-    return at_entry(entry.index, broken.front() + (before > 0 ? since : ""));
+    return at_entry(
+        Errc::program_fault, entry.index,
+        "broken invariant: " + broken.front() + (before > 0 ? since : "") +
+            ". This is a fault of the program, not damage: report it to the developers");
   }
   bool agrees() const { return differing_ == 0; }
   /// Which one is to be told of. @errors bad_value: none of the room's centres.
   Result<ExamId> named_exam() const { return typed_exam_number(room_.directory(), wish_.exam); }
-  Replayed result() && {
-    auto violations = room::violations(room_);
-    return {entries_, compared_, differing_, ends_, std::move(violations), std::move(room_)};
-  }
+  Replayed result() && { return {entries_, compared_, differing_, ends_, std::move(room_)}; }
 
   void sum_up(const std::string& site) const {
     Json states = Json::object();
@@ -110,7 +105,7 @@ class Replay {
     if (entry.kind == EntryKind::noop) return room_.skip(entry.index), Result<void>{};
     if (entry.kind == EntryKind::configuration) {
       auto members = replica::decode_members(entry.payload.bytes());
-      if (!members) return at_entry(entry.index, members.error().what);
+      if (!members) return at_entry(Errc::corrupt, entry.index, members.error().what);
       return room_.apply_members(entry.index, std::move(*members)), Result<void>{};
     }
     const auto payload = codec::split_entry_payload(entry.payload.bytes());
@@ -218,6 +213,11 @@ int replay(const Globals& globals, const Wish& wish) {
 
 }  // namespace
 
+Result<room::Room> load_snapshot(const storage::Journal& journal) {
+  if (!journal.snapshot()) return room::Room{};
+  return room::load_room([&](auto number) { return journal.read_snapshot_chunk(number); });
+}
+
 Result<Replayed> replay_silently(const storage::Journal& journal) {
   auto room = load_snapshot(journal);
   if (!room) return room.error();
@@ -237,7 +237,7 @@ void add_replay(CLI::App& journal_command, Globals& globals, int& code) {
       "replay",
       "rebuild the state from snapshot and log, and compare digests\nAlso checks the state's "
       "invariants. Exit code 1: a digest differs, and its index is printed. 65: the data is "
-      "damaged.");
+      "damaged. 70: an invariant is broken, which is a fault of the program.");
   auto* wish = set_handler(*verb, globals, code, replay);
   add_required(*verb, "DIR", wish->dir, data_dir_help);
   verb->add_option("--to", wish->to, "last index to apply");

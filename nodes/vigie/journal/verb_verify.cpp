@@ -22,9 +22,13 @@ struct Item {
   bool is_skipped = false;
 };
 
+/// How far the room is rebuilt, and so how much of the archive is compared with it.
+enum class Extent { snapshot, whole_log };
+
 class Verification {
  public:
-  explicit Verification(const storage::Journal& journal) : journal_(journal) {}
+  Verification(const storage::Journal& journal, Extent extent)
+      : journal_(journal), extent_(extent) {}
 
   void run() {
     read_part(Part::log, "log", "entries: checksums, hash chain, order");
@@ -71,20 +75,26 @@ class Verification {
                        damage.what);
   }
 
+  Result<Replayed> rebuild() const {
+    if (extent_ == Extent::whole_log) return replay_silently(journal_);
+    auto room = load_snapshot(journal_);
+    if (!room) return room.error();
+    return Replayed{.ends = {room->archive_end()}, .room = std::move(*room)};
+  }
+
   void build_room(bool has_room, bool has_archive) {
     const std::size_t room = items_.size();
-    items_.push_back({"room", "entries applied: the state's invariants", 0, {}, !has_room});
+    items_.push_back({"room", "entries applied to the loaded snapshot", 0, {}, !has_room});
     items_.push_back(
         {"archive_end", "exams: the rolling hash of snapshot and log", 0, {}, !has_archive});
     if (!has_room) return;
-    const auto replayed = replay_silently(journal_);
+    const auto replayed = rebuild();
     if (!replayed) {
       items_[room].wrong.push_back(replayed.error().what);
       items_[room + 1].is_skipped = true;
       return;
     }
     items_[room].checked = replayed->entries;
-    items_[room].wrong = replayed->violations;
     differing_ = replayed->differing;
     compared_ = replayed->compared;
     if (has_archive) compare_archive(*replayed, items_[room + 1]);
@@ -97,7 +107,7 @@ class Verification {
     // A later blank was fetched for a snapshot that is not installed yet.
     const LogIndex snapshot = journal_.snapshot().value_or(SnapshotMeta{}).index;
     const auto scanned = journal_.scan_archive({}, [&](const storage::ArchiveRecord& r) {
-      if (r.index > journal_.last_index()) return true;
+      if (r.index > replayed.room.applied()) return true;
       end_.add(r.index, r.exam, r.bytes);
       erased_ += room::is_blank(r.bytes);
       if (r.index <= snapshot && room::is_stray_blank(forgotten, r.index, r.exam, r.bytes)) {
@@ -115,6 +125,7 @@ class Verification {
   }
 
   const storage::Journal& journal_;
+  const Extent extent_;
   std::vector<Item> items_;
   room::ArchiveEnd end_;
   std::uint64_t erased_ = 0, compared_ = 0, differing_ = 0;
@@ -147,7 +158,7 @@ int verify(const Globals& globals, const std::string& dir) {
   const auto journal = open_journal_folder(dir);
   if (!journal) return damaged(globals, journal.error());
   const storage::Recovered& found = (*journal)->recovered();
-  Verification all(**journal);
+  Verification all(**journal, Extent::whole_log);
   all.run();
   const auto chain = (*journal)->chain(found.last_index);
   const std::uint64_t snapshot = found.snapshot ? found.snapshot->index.value : 0;
@@ -192,7 +203,7 @@ Term last_term(const storage::Journal& journal) {
 }
 
 Result<void> verify_journal(const storage::Journal& journal) {
-  Verification all(journal);
+  Verification all(journal, Extent::snapshot);
   all.run();
   for (const Item& item : all.items()) {
     if (!item.wrong.empty()) return Error{Errc::corrupt, item.wrong.front()};
@@ -203,8 +214,8 @@ Result<void> verify_journal(const storage::Journal& journal) {
 void add_verify(CLI::App& journal_command, Globals& globals, int& code) {
   auto* verb = journal_command.add_subcommand(
       "verify",
-      "check a data directory for damage\nChecks the log, snapshot, node records, archive, the "
-      "state's invariants and the storage engine's checksums separately. Exit code 65: damaged; "
+      "check a data directory for damage\nChecks the log, snapshot, node records, archive and "
+      "the storage engine's checksums separately. Exit code 65: damaged; "
       "each damaged record is listed. 75: the running node changed the data too fast; try again.");
   auto* dir = set_handler(*verb, globals, code, verify);
   add_required(*verb, "DIR", *dir, data_dir_help);
