@@ -19,6 +19,7 @@ bool is_blank_report(const Command& command) {
 void read_request_command(schema::Command::Reader command, ClientRequest& to) {
   to.content_hash = content_hash(command);
   try {
+    const BoundedTimes bounded_times;
     read(command, to.command);
     if (is_blank_report(to.command)) throw Refused{Errc::bad_value, "text"};
   } catch (const Refused& refused) {  // its number is used all the same, and what follows is taken

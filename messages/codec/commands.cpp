@@ -417,7 +417,7 @@ RECORD(ChangeKey, schema::ChangeKey,
   KEY(key, Key)
   VALUE(person, Person)
   CUSTOM(from, wire.setSetsFrom(x.from.has_value()); wire.setFrom(x.from.value_or(UtcTime{}).value),
-               if (wire.getSetsFrom()) x.from = UtcTime{wire.getFrom()})
+               if (wire.getSetsFrom()) x.from = take_value<UtcTime>(wire.getFrom(), {prefix, "From"}))
   VALUE(until, Until)
   VALUE(concentrator, Concentrator)
   VALUE(revoke, Revoke)

@@ -112,7 +112,8 @@ RECORD(Agreement, schema::Agreement,
   NAMES(after, After, agreements_count)
   VALUE(quota, Quota)
   LIST_OF(targets, Targets, urgency_count,
-          list.set(i, x.targets[i].value), x.targets[i].value = list[i])
+          list.set(i, x.targets[i].value),
+          x.targets[i] = take_value<Millis>(list[i], {prefix, "Targets"}))
   VALUE(readers_min, ReadersMin))
 
 RECORD(Recourse, schema::Recourse,

@@ -35,6 +35,8 @@ inline constexpr std::size_t recipients_count = 16;
 inline constexpr std::size_t recourses_count = 16;
 inline constexpr std::size_t posts_count = 1024;
 inline constexpr std::size_t privileges_count = 16;  ///< of a person, and qualifications
+/// In milliseconds: a million years. The sum of eight such times still loads from a snapshot.
+inline constexpr std::int64_t client_time_max = std::int64_t{1} << 55;
 
 // Out.
 
@@ -76,6 +78,32 @@ struct Field {
 /// @throws Refused
 [[noreturn]] void refuse_field(Errc code, Field field);
 
+/// While one exists, its thread refuses times beyond client_time_max. Only a client's command is
+/// read so: a log entry must decode as it did in the release that wrote it.
+class BoundedTimes {
+ public:
+  BoundedTimes() { is_active_ = true; }
+  ~BoundedTimes() { is_active_ = false; }
+  BoundedTimes(const BoundedTimes&) = delete;
+  BoundedTimes& operator=(const BoundedTimes&) = delete;
+
+  /// @throws Refused bad_value.
+  static void check(std::int64_t time, Field field) {
+    const bool is_beyond = time < -client_time_max || time > client_time_max;
+    if (is_beyond && is_active_) refuse_field(Errc::bad_value, field);
+  }
+
+ private:
+  static inline thread_local bool is_active_ = false;
+};
+
+/// Every Int64 of a command is a timestamp or a duration. @throws Refused as BoundedTimes.
+template <class T, class Number>
+T take_value(Number number, Field field) {
+  if constexpr (std::is_same_v<Number, std::int64_t>) BoundedTimes::check(number, field);
+  return T{number};
+}
+
 /// @throws Refused too_large beyond `max` bytes, bad_value when it is not UTF-8.
 std::string take_text(capnp::Text::Reader from, std::size_t max, Field field);
 /// @throws Refused too_large beyond `max` bytes.
@@ -102,7 +130,7 @@ inline unsigned bounded(unsigned size, std::size_t max, Field field) {
 template <class List, class T>
 void read_values(List from, std::size_t items, Field field, std::vector<T>& to) {
   to.reserve(bounded(from.size(), items, field));
-  for (auto item : from) to.push_back(T{item});
+  for (auto item : from) to.push_back(take_value<T>(item, field));
 }
 void read_texts(capnp::List<capnp::Text>::Reader from, std::size_t items, std::size_t bytes,
                 Field field, std::vector<std::string>& to);

@@ -27,7 +27,7 @@
 
 /// A number, boolean, id, time or set, or an enumeration of which every number is valid.
 #define VALUE(m, Name) \
-  (m, wire.set##Name(number_for(x.m));, x.m = decltype(x.m){wire.get##Name()};)
+  (m, wire.set##Name(number_for(x.m));, x.m = take_value<decltype(x.m)>(wire.get##Name(), {prefix, #Name});)
 /// An enumerator that the schema does not have is read as the first one.
 #define ENUM(m, Name) \
   (m, WIRE_SET_ENUM(m, Name), x.m = static_cast<decltype(x.m)>(known_or_first(wire.get##Name()));)
