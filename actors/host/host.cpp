@@ -92,6 +92,7 @@ void Host::on_disk_done(Now now, DiskDone done) {
       [](std::monostate) {},
       [&](SnapshotInstalled& result) { install(now, result.meta); },
       [&](OwnSnapshotFinished& result) { snapshots_.finished(now, result.meta); },
+      [&](OwnSnapshotUnreadable& result) { snapshots_.discarded(now, result.why); },
       [&](FinishOwnSnapshot&) { snapshots_.unsettled(now); },
       [&](SnapshotChunkRead& result) { send_snapshot_chunk(result, snapshots_, peers_); },
       [&](ArchivePromoted& result) { archives_.promoted(now, result.more); },
@@ -204,7 +205,7 @@ void Host::carry_out(Now now, replica::Output& output) {
     job.batch.entries = std::move(output.entries);
     archives_.add_to(job);
     if (!output.chunks.empty() || output.finish_snapshot) {
-      snapshots_.receive(output.chunks);
+      snapshots_.receive(output.chunks, output.finish_snapshot.has_value());
       job.then = ReceiveSnapshot{std::move(output.chunks), output.finish_snapshot};
     }
     shell_.syncs.posted(now.boot, job.write_no);

@@ -119,6 +119,7 @@ void Serving::handle(Now now, ClientInput& in, ClientRequest& request) {
   if (request.refused != Errc::ok) {
     refused = unreadable(request);
     refused.code = Errc::bad_value;
+    if (request.refused == Errc::program_fault) refused = {request.refused, {}};
     if (!request.request) return refuse_early(refused);
   }
   if (!request.session || (!attach && !request.request)) {
@@ -277,6 +278,11 @@ void Serving::handle(Now now, ClientInput& in, Renew& r) {
     const Errc code = key && is_old ? Errc::superseded : Errc::unauthorised;
     const RenewAck refused{r.session, r.incarnation, r.mark, 0_ms, code};
     return outbox_.to_client(in.connection, refused);
+  }
+  // The leader would renew the lease, and the client stay. Every SDK moves after a timeout.
+  if (node_.service.problem() == ServiceProblem::disk_stalled) {
+    return outbox_.to_client(in.connection,
+                             RenewAck{r.session, r.incarnation, r.mark, 0_ms, Errc::timeout});
   }
   presence_.on_renewal(now, r, in.connection);
   leases_.renew(now, {r.session, r.incarnation, r.mark, settings_.self}, in.connection);

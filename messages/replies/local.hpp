@@ -65,8 +65,8 @@ struct LocalRoom {
   std::size_t exams = 0;            ///< The number of exams in the local room. @optional
   std::size_t stored_messages = 0;  ///< HL7 messages that wait for the shared room. @optional
   DirectoryName confirmed_by;       ///< @optional
-  /// Why the centre cannot work alone: `level_too_low`, `out_of_federation` or `journal_unusable`;
-  /// empty if it can. @optional
+  /// Why the centre cannot work alone: `level_too_low`, `out_of_federation`, `disk_stalled` or
+  /// `journal_unusable`; empty if it can. @optional
   std::string unavailable;
   std::size_t waiting = 0;  ///< Those of `exams` that wait for a regulator or a reader. @optional
   bool frozen = false;  ///< By a quarantine: nobody can read its exams before the rejoin. @optional

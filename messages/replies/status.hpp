@@ -25,7 +25,8 @@ enum class ServiceProblem : std::uint8_t {
   unreachable,
   not_founded,
   quarantined,
-  halted
+  halted,
+  disk_stalled
 };
 std::string_view name_of(ServiceProblem value);
 

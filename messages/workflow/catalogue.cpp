@@ -376,6 +376,7 @@ constexpr Label label_rows[] = {
     {Group::service, "not_founded", "pas encore mis en service", "not commissioned yet"},
     {Group::service, "quarantined", "en quarantaine", "quarantined"},
     {Group::service, "halted", "arrêté sur une erreur", "halted by an error"},
+    {Group::service, "disk_stalled", "son disque ne répond plus", "its disk has stalled"},
 
     {Group::code, "missed", "proposé à deux, sans réponse", "offered to two readers, no answer"},
     {Group::code, "nobody free", "personne de libre", "no reader is available"},

@@ -53,6 +53,10 @@ PROBLEM(cannot_work_alone, ticket, engineer, centre, network, "vigiecutoff",
 // Disks, clocks and expiries.
 PROBLEM(disk_full, page, engineer, centre, disk, "runbook-disk-full.md",
   "{0}: disk full: it refuses new requests", "{0} : disque plein, les demandes sont refusées")
+PROBLEM(disk_stalled, page, engineer, all, runbook, "vigiediskstalled",
+  "{0}: out of service: its disk has stalled", "{0} : centre hors service, son disque ne répond plus")
+PROBLEM(snapshot_unreadable, ticket, engineer, centre, log, "vigiesnapshotunreadable",
+  "{0}: its new snapshots cannot be loaded, so its log keeps growing", "{0} : instantané illisible, le journal grossit")
 PROBLEM(audit_failing, page, engineer, centre, disk, "vigieauditfailing",
   "{0}: its audit trail cannot be written", "{0} : le journal d’audit ne s’écrit plus")
 PROBLEM(archive_damaged, page, engineer, centre, rejoin, "vigiearchivedamaged",

@@ -93,6 +93,8 @@ struct ProblemSearch {
         return add_at(cut_off, row.site, "its requests are not being committed");
       case ServiceProblem::not_founded:
         return add_at(cut_off, row.site, "it has no data yet");
+      case ServiceProblem::disk_stalled:
+        return add_at(disk_stalled, row.site);
       case ServiceProblem::halted:
         return add_at(halted, row.site, std::to_string(row.halted_at.value));
       case ServiceProblem::quarantined:
@@ -110,7 +112,8 @@ struct ProblemSearch {
     if (row.degraded) add_at(degraded, row.site);
     if (row.closed_posts > 0) add_at(posts_closed, row.site, std::to_string(row.closed_posts));
     if (row.intake_stopped) add_at(disk_full, row.site);
-    if (row.disk_slow) add_at(disk_slow, row.site);
+    if (row.disk_slow && row.service_problem != ServiceProblem::disk_stalled)
+      add_at(disk_slow, row.site);
     if (row.local_room) check_local_room(row.site, *row.local_room, row.in_service);
   }
 

@@ -500,12 +500,24 @@ void Client::handle(Welcome& welcome) {
   push(codec::read_receipt);
 }
 
+bool Client::may_leave() const {
+  return options_.endpoints.size() > 1 && !local_->holds_shared_connection();
+}
+
+/// The query is repeated at the next centre, once. Only this node has its audit trail.
+bool Client::moves_from_stalled_disk(Asked& asked) {
+  if (!may_leave() || asked.has_moved || asked.query.kind == QueryKind::audit) return false;
+  asked.has_moved = true;
+  local_->on_shared_leaves(connected_);
+  leaving_ = lost(Why::node_stuck);
+  return true;
+}
+
 /// A node cut off from the others goes on saying so, and so does one that applies nothing more;
 /// another centre may be with the majority.
 void Client::note_leader(Errc code) {
   const bool is_halted = code == Errc::apply_halted;
-  const bool may_leave = options_.endpoints.size() > 1 && !local_->holds_shared_connection();
-  if (code == Errc::timeout && may_leave) {
+  if (code == Errc::timeout && may_leave()) {
     local_->on_shared_leaves(connected_);
     // Its peers may not listen to it; the request goes on under its number.
     leaving_ = lost(Why::node_stuck);
@@ -516,7 +528,7 @@ void Client::note_leader(Errc code) {
     return;
   }
   if (!leaderless_since_) leaderless_since_ = now();
-  if (now() - leaderless_since_ < options_.leaderless || !may_leave) return;
+  if (now() - leaderless_since_ < options_.leaderless || !may_leave()) return;
   local_->on_shared_leaves(connected_);
   leaving_ = lost(is_halted ? Why::node_halted : Why::node_leaderless);
 }
@@ -577,6 +589,7 @@ void Client::tell(std::uint32_t number, Watch& watch, Cursor::Verdict verdict,
 void Client::handle(QueryReply& reply) {
   const auto at = queries_.find(reply.query);
   if (at == queries_.end() || reply.query > last_query_sent_) return;
+  if (reply.code == Errc::disk_stalled && moves_from_stalled_disk(at->second)) return;
   at->second.json += reply.json;
   if (!reply.last) return;
   Asked asked = std::move(at->second);

@@ -170,6 +170,7 @@ class Client : private Lane {
     std::string json;
     std::function<void(const QueryReply&)> done;
     BootTime since;
+    bool has_moved = false;  ///< away from a stalled disk
   };
   struct Watch {
     Desk desk = Desk::none;
@@ -219,6 +220,8 @@ class Client : private Lane {
   Millis time_left(Millis timeout) const;
   bool is_owed() const;
   void note_leader(Errc code);
+  bool may_leave() const;
+  bool moves_from_stalled_disk(Asked& asked);
   void take(std::string_view frame);
   void handle(Welcome& welcome);
   void handle(ClientAnswer& answer);

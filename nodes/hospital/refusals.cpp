@@ -42,6 +42,8 @@ hl7::Refusal refusal_of(Errc code) {
       return {ErrorCode::table_value,
               {"ORC", 1, 1},
               "Acquisition commencée : l'examen sera interprété"};
+    case Errc::program_fault:
+      return internal_error();
     case Errc::too_large:
       return {ErrorCode::data_type, {}, "Message trop volumineux"};
     case Errc::bad_value:

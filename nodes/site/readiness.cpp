@@ -23,6 +23,8 @@ ProblemText problem_text(actors::ServiceProblem problem) {
       return {"QUARANTINED", "quarantined; see runbook-rejoin.md"};
     case halted:
       return {"HALTED", "halted at a log entry; see runbook-apply-halted.md"};
+    case disk_stalled:
+      return {"CUT_OFF", "its disk has stalled; see runbook-alerts.md#vigiediskstalled"};
     case not_committing:
     case unreachable:
       break;
@@ -54,7 +56,8 @@ ReadyAnswer readiness(const Readiness& node) {
 
 ReadyAnswer order_readiness(const Readiness& node) {
   ReadyAnswer answer = readiness(node);
-  if (node.local_room == LocalState::open && node.intake_open) answer.status = 200;
+  const bool can_store = node.intake_open && node.problem != actors::ServiceProblem::disk_stalled;
+  if (node.local_room == LocalState::open && can_store) answer.status = 200;
   return answer;
 }
 

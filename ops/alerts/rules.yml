@@ -64,11 +64,11 @@ groups:
           label_join(label_join(label_join(vigie:listed, "site", "", "centre"), "establishment", "", "subject"), "pacs", "", "subject")
 
       # --- Causes ---
-      # A centre that is down, quarantined or halted has its own alert.
+      # A centre that is down, quarantined, halted or stalled has its own alert.
       - alert: VigieCutOff
         expr: >-
           max by (site) (vigie:problem{kind=~"cut_off|node_down|no_service"}) and on (site) up{job="vigie"} == 1
-          and on () vigie:node_current unless on (site) vigie:problem{kind=~"quarantined|halted"}
+          and on () vigie:node_current unless on (site) vigie:problem{kind=~"quarantined|halted|disk_stalled"}
         for: 1m
         labels: {severity: detail, team: oncall, detail: It is cut off from the other centres}
         annotations:
@@ -183,6 +183,13 @@ groups:
         annotations:
           summary: "The disk at {{ $labels.site }} is full."
           runbook: ops/docs/runbook-alerts.md#vigieintakestopped
+      - alert: VigieDiskStalled
+        expr: max by (site) (vigie:problem{kind="disk_stalled"})
+        for: 1m
+        labels: {severity: detail, team: oncall, detail: It has stalled and the centre is out of service}
+        annotations:
+          summary: "The disk at {{ $labels.site }} has stalled."
+          runbook: ops/docs/runbook-alerts.md#vigiediskstalled
       - alert: VigieArchiveDamaged
         expr: max by (site) (vigie:problem{kind="archive_damaged"})
         labels: {severity: detail, team: oncall, detail: Its archive is damaged}
@@ -389,9 +396,9 @@ groups:
           or (vigie:cause{cause=~"Vigie(AwaitsConfirmation|WorksAlone|NotReplicated|CanaryFails)"}
           and on (site) ALERTS{alertname="VigieCentreFailing"})
           or (vigie:cause{cause=~"Vigie(AwaitsConfirmation|WorksAlone|NotReplicated)"}
-          unless on (site) vigie:cause{cause=~"Vigie(Quarantined|Halted)"})
+          unless on (site) vigie:cause{cause=~"Vigie(Quarantined|Halted|DiskStalled)"})
           or (vigie:cause{cause="VigieCanaryFails"} unless on (site)
-          last_over_time(ALERTS{alertstate="firing",alertname=~"Vigie(NodeDown|Quarantined|Halted|IntakeStopped)"}[6m])))
+          last_over_time(ALERTS{alertstate="firing",alertname=~"Vigie(NodeDown|Quarantined|Halted|IntakeStopped|DiskStalled)"}[6m])))
         labels: {severity: page, team: oncall}
         annotations:
           summary: >-
@@ -416,7 +423,7 @@ groups:
           runbook: ops/docs/runbook-alerts.md#vigienodedamaged
       - alert: VigieDiskUnwritable
         expr: >-
-          group by (site) (vigie:cause{cause=~"Vigie(IntakeStopped|AuditFailing|LocalRoomUnusable)"})
+          group by (site) (vigie:cause{cause=~"Vigie(IntakeStopped|DiskStalled|AuditFailing|LocalRoomUnusable)"})
         labels: {severity: page, team: oncall}
         annotations:
           summary: >-
@@ -639,6 +646,13 @@ groups:
           summary: >-
             {{ $labels.site }} found damaged records on its disk. The other centres have copies of them.
           runbook: ops/docs/runbook-alerts.md#vigiediskdamaged
+      - alert: VigieSnapshotUnreadable
+        expr: max by (site) (vigie:problem{kind="snapshot_unreadable"})
+        labels: {severity: ticket, team: oncall}
+        annotations:
+          summary: >-
+            {{ $labels.site }} cannot load its new snapshots, so its log keeps growing. Once the log is full, the service stops.
+          runbook: ops/docs/runbook-alerts.md#vigiesnapshotunreadable
       - alert: VigieErasurePending
         expr: vigie_storage_erasure_pending == 1
         for: 1h

@@ -17,6 +17,7 @@ NOT_HERE = {
     "VigieAuditLinesLost": "it needs a failing sync, or 16 MiB of waiting lines",
     "VigieErasurePending": "it needs a disk that fails only during an erasure",
     "VigieReaderInterrupted": "only a bug can interrupt a reader, and none is known",
+    "VigieSnapshotUnreadable": "only a bug can write such a snapshot, and none is known",
     "VigieCalendarsEnd": "calendars reach a year ahead",
     "VigieTimeWrong": "it needs several wrong clocks: e2e/clock checks its metric",
     "VigieRetentionSuspended": "it needs several wrong clocks: e2e/clock checks its metric",

@@ -40,6 +40,12 @@ def most_disks_are_slow(stage: Stage) -> None:
     slow(stage, 2000)
 
 
+def one_disk_stalls(stage: Stage) -> None:
+    """Writes take seven seconds on one follower."""
+    lead(stage, "lyon")
+    stage.nodes["marseille"].levers.set("sync_delay_ms", 7000)
+
+
 def disks_are_changed(stage: Stage) -> None:
     """What slowed the disks is ended."""
     slow(stage, 0)
@@ -103,6 +109,8 @@ DISKS = Scene("disks", ("lyon", "bordeaux", "marseille"), (
            grows=60, shorter={"5m": "1m"}, lasts=120),
      Drill("VigieNotReplicated", most_disks_are_slow, (At(OFFICE, "vigie status --wide"), disks_are_changed),
            grows=60)),
+    (Drill("VigieDiskStalled", one_disk_stalls, (At(OFFICE, "vigie status"), disks_are_changed),
+           {"site": "marseille"}, grows=90, lasts=120),),
     (Drill("VigieIntakeStopped", disk_is_filled, (At("marseille", "df"), disk_is_freed),
            {"site": "marseille"}),
      Drill("VigieDiskFilling", disk_is_filled, (At("marseille", "df"), disk_is_freed), {"site": "marseille"},

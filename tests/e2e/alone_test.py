@@ -2,6 +2,7 @@
 """A centre is cut off, reads for its hospitals, and is killed during its return."""
 import pathlib
 import shutil
+import struct
 import sys
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
@@ -88,6 +89,39 @@ class WorkingAlone(demo.Case):
         nodes.check_agreement()
         trail = pathlib.Path(nodes.path(OVERSEAS, "data.audit")).glob("*.log")
         self.assertIn("room=local feed=", "".join(file.read_text(encoding="utf-8") for file in trail))
+
+    def halt(self, site, entry):
+        """Restarts the node as after three crashes at that entry (actors/host/base/black_box.cpp)."""
+        self.nodes.kill9(site)
+        with open(self.nodes.path(site, "data", "applying"), "r+b") as box:
+            crashes = (entry, 3, struct.unpack("<5Q", box.read(40))[3])
+            checksum = 0x56494749454e0a01
+            for part in crashes:
+                checksum = (checksum ^ part) * 0x9e3779b97f4a7c15 % 2**64
+            box.seek(0)
+            box.write(struct.pack("<5Q", 0, *crashes, checksum))
+        self.nodes.spawn(site)
+
+    def test_a_stroke_is_read_while_every_centre_is_halted(self):
+        nodes = self.nodes
+        nodes.automatic_reader(nodes.readers[0])
+        exam = nodes.own.send("CRASHES", stroke("CRASHES"))[0]
+        entry = nodes.ask("exam", exam, config=nodes.person(REGULATOR))["timeline"][0]["index"]
+        for site in nodes.sites:
+            self.halt(site, entry)
+        wait_for_state(nodes, OVERSEAS, "open")
+        with self.assertRaisesRegex(demo.Trouble, "Erreur interne"):
+            nodes.own.send_alone("CRASHES", stroke("CRASHES"))
+        nodes.image_a_stroke(nodes.own, "HALTED")
+        nodes.wait_for_report("HALTED", "P")
+
+        for site in nodes.sites:
+            nodes.kill9(site)
+            pathlib.Path(nodes.path(site, "data", "applying")).unlink()
+        nodes.start()
+        nodes.wait_for_report("HALTED", "F")
+        wait_for_state(nodes, OVERSEAS, "closed")
+        nodes.check_agreement()
 
     def check_every_tool(self, kinds, *texts):
         """From a client file that begins with Lyon, and from one that begins with the other centre."""

@@ -17,6 +17,7 @@ KINDS: dict[str, tuple[str, int, dict[str, str]]] = {
     'awaits_confirmation': ('AwaitsConfirmation', 0, NICE), 'works_alone': ('WorksAlone', 0, NICE),
     'returning': ('ReturnStuck', 15, NICE), 'local_room_unusable': ('LocalRoomUnusable', 0, NICE),
     'disk_full': ('IntakeStopped', 0, NICE), 'audit_failing': ('AuditFailing', 1, NICE),
+    'disk_stalled': ('DiskStalled', 1, ABOUT_NICE),
     'archive_damaged': ('ArchiveDamaged', 0, NICE), 'board_down': ('BoardDown', 1, NICE),
     'board_certificate_expired': ('BoardCertificateExpired', 0, NICE),
     'time_wrong': ('TimeWrong', 2, {}), 'time_unconfirmed': ('TimeWrong', 2, {}),
@@ -36,7 +37,7 @@ TICKET_KINDS: dict[str, tuple[str, int, dict[str, str]]] = {
     'disk_filling': ('DiskFilling', 10, NICE), 'disk_slow': ('DiskSlow', 10, NICE),
     'link_fails': ('LinkFails', 2, DAX | {'reason': 'tls_failed'}), 'key_ends': ('KeyEnds', 0, {}),
     'board_certificate_ending': ('CertificateEnds', 0, NICE), 'gateway_down': ('PacsGatewayFails', 15, NICE),
-    'records_damaged': ('DiskDamaged', 0, NICE),
+    'records_damaged': ('DiskDamaged', 0, NICE), 'snapshot_unreadable': ('SnapshotUnreadable', 0, NICE),
     'peer_refused': ('RemovedCentreRuns', 5, {'subject': 'gone'})}
 PAGES = 'ALERTS{severity="page",alertstate="firing",alertname!~"VigieNoLeader|VigieNodeDown"}'
 

@@ -17,20 +17,24 @@ void SyncWatch::done(BootTime now, std::uint64_t write_no) {
 
 bool SyncWatch::is_slow(BootTime now) {
   if (now - judged_at_ >= 1_s) judge(now);
-  return is_slow_;
+  return static_cast<bool>(declared_at_);
 }
+
+bool SyncWatch::is_stalled() const { return stalled_at_ && judged_at_ - stalled_at_ < stall_shown; }
 
 void SyncWatch::judge(BootTime now) {
   const bool waits = !waiting_.empty() && now - waiting_.front().since > sync_max;
   if (waits || late_ * 100 > ended_) {
     if (!slow_since_) slow_since_ = judged_at_ ? judged_at_ : now;
     slow_at_ = now;
-    if (now - slow_since_ >= slow_span) is_slow_ = true;
+    const bool has_lasted = now - slow_since_ >= slow_span;
+    if (has_lasted && !declared_at_) declared_at_ = now;
+    if (has_lasted && now - declared_at_ >= stall_after) stalled_at_ = now;
   } else if (ended_ > 0) {
     slow_since_ = {};
   }
   if (now - slow_at_ >= slow_shown) {
-    is_slow_ = false;
+    declared_at_ = {};
     slow_since_ = {};
   }
   ended_ = late_ = 0;

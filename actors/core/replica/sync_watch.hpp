@@ -23,6 +23,10 @@ class SyncWatch {
   /// Closes the seconds that are over; call it about once a second. @return true: it should not
   /// lead.
   bool is_slow(BootTime now);
+  /// As of the last is_slow(): the disk has remained slow, so its centre should not serve from it.
+  /// This begins later and ends sooner than is_slow(). When all disks slow down and recover
+  /// together, each node therefore knows of the others for as long as its own is stalled.
+  bool is_stalled() const;
   /// How long the last completed write took, including its wait for earlier ones.
   Millis latest() const { return latest_; }
 
@@ -38,9 +42,10 @@ class SyncWatch {
   std::uint64_t late_ = 0;   ///< of them, those that took too long
   Millis latest_;
   BootTime judged_at_;
-  BootTime slow_since_;  ///< 0: it is not, at the moment
-  BootTime slow_at_;     ///< last seen so
-  bool is_slow_ = false;
+  BootTime slow_since_;   ///< 0: it is not, at the moment
+  BootTime slow_at_;      ///< last seen so
+  BootTime declared_at_;  ///< when is_slow() became true; 0: it is false
+  BootTime stalled_at_;   ///< when it was last seen stalled
 };
 
 /// A write takes too long beyond this.
@@ -49,5 +54,9 @@ inline constexpr Millis sync_max = 1_s;
 inline constexpr Millis slow_span = 10_s;
 /// And for so long it is not to lead, after the last that took too long.
 inline constexpr Millis slow_shown = 60_s;
+/// A disk has stalled if it is still slow this long after it was declared so.
+inline constexpr Millis stall_after = 5_s;
+/// A stall ends this long after the last slow write.
+inline constexpr Millis stall_shown = 20_s;
 
 }  // namespace vigie::replica

@@ -115,7 +115,9 @@ void Rooms::follow_readings(Now now) {
 LocalMode::Facts Rooms::facts() const {
   const Site* self = shared_.directory().site(shared_.settings().self);
   return {
-      .is_in_service = shared_.is_in_service(),
+      // A centre with a stalled disk reaches the quorum, so it empties a local room that it has.
+      .is_in_service = shared_.is_in_service() ||
+                       shared_.node().service.problem() == ServiceProblem::disk_stalled,
       .may_open = obstacle().empty(),
       .is_automatic = self && self->works_alone == WorksAlone::automatic,
       .has_room = opening_ != nullptr,
@@ -125,13 +127,16 @@ LocalMode::Facts Rooms::facts() const {
       .can_take_back = opening_ && room::levels::takes_moved_back(opening_->host().room().level())};
 }
 
-/// A node that could not hand its exams over afterwards must not take any.
+/// A node that could not hand its exams over afterwards must not take any. A halted node can, once
+/// it is repaired: the local room has its own log, and the state before the halt is sound.
 std::string_view Rooms::obstacle() const {
   const Site* self = shared_.room().directory().site(shared_.settings().self);
   const bool is_member = self && self->membership != Membership::removed;
-  if (journal_error_ != Errc::ok) return local_journal_unusable;
-  if (!is_member || is_frozen() || shared_.node().service.mode() != NodeMode::connected)
+  const bool is_local_halted = opening_ && opening_->host().node().halting.is_halted();
+  if (journal_error_ != Errc::ok || is_local_halted) return local_journal_unusable;
+  if (!is_member || is_frozen() || shared_.node().service.mode() == NodeMode::quarantined)
     return local_out_of_federation;
+  if (shared_.node().shell.syncs.is_stalled()) return local_disk_stalled;
   const bool can_import = shared_.room().level() >= room::levels::of_local_rooms;
   return can_import ? std::string_view{} : local_level_too_low;
 }

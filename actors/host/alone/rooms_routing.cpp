@@ -72,6 +72,11 @@ void Rooms::on_client(Now now, ClientInput in) {
   }
   if (auto* request = std::get_if<ClientRequest>(&in.message)) {
     if (host != &shared_) prepare_local(request->command);
+    if (host != &shared_ && shared_.node().halting.is_repeated_by(request->command)) {
+      // It is refused through the log, like an unreadable one, so that its number is used.
+      request->command = UnknownCommand{static_cast<std::uint16_t>(request->command.index())};
+      request->refused = Errc::program_fault;
+    }
     Errc code = host == &shared_ ? admit_shared(request->command) : Errc::ok;
     if (probation_ends_ && has_submit(request->command)) code = Errc::busy;
     if (code != Errc::ok) {
@@ -98,6 +103,7 @@ void Rooms::propose_shared(Now now, Command command, Done done) {
 
 void Rooms::propose_local(Now now, Command command, Done done) {
   if (status().room == 0) return refuse_with(done, Errc::no_leader);
+  if (shared_.node().halting.is_repeated_by(command)) return refuse_with(done, Errc::program_fault);
   if (probation_ends_) return deferred_.push_back({std::move(command), std::move(done)});
   prepare_local(command);
   opening_->host().on_local(now, std::move(command), std::move(done));

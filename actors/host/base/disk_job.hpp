@@ -39,6 +39,10 @@ struct FinishOwnSnapshot {
 struct OwnSnapshotFinished {
   SnapshotMeta meta;
 };
+/// The new snapshot does not load, and is discarded.
+struct OwnSnapshotUnreadable {
+  Error why;
+};
 struct CompactLog {
   LogIndex to;
 };
@@ -113,9 +117,9 @@ struct DiskDone {
   std::uint64_t write_no = 0;
   std::uint64_t stored_reports_write_no = 0;
   /// FinishOwnSnapshot: not yet, ask again.
-  std::variant<std::monostate, SnapshotInstalled, OwnSnapshotFinished, FinishOwnSnapshot,
-               SnapshotChunkRead, ArchivePromoted, ArchiveRead, ArchiveCheck, ArchiveRepair,
-               Scrubbed, ErasureJob, ExpiryScan>
+  std::variant<std::monostate, SnapshotInstalled, OwnSnapshotFinished, OwnSnapshotUnreadable,
+               FinishOwnSnapshot, SnapshotChunkRead, ArchivePromoted, ArchiveRead, ArchiveCheck,
+               ArchiveRepair, Scrubbed, ErasureJob, ExpiryScan>
       then;
 };
 

@@ -1,5 +1,11 @@
 #include "actors/host/base/halting.hpp"
 
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "messages/codec/proposal_codec.hpp"
+#include "messages/types/protocol/batch.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {
@@ -7,6 +13,19 @@ namespace {
 
 /// The same wherever the entry is the same.
 std::string hash_of(const LogEntry& entry) { return to_hex(storage::chain_step({}, entry)); }
+
+/// The orders that `command` submits or amends, each with the number of the command that does so.
+std::vector<std::pair<std::size_t, OrderKey>> order_steps(const Command& command) {
+  std::vector<std::pair<std::size_t, OrderKey>> steps;
+  for (const Command& step : commands_in(command)) {
+    if (const auto* amend = std::get_if<Amend>(&step)) {
+      steps.emplace_back(step.index(), amend->request.key);
+    } else if (const auto* submit = std::get_if<Submit>(&step)) {
+      for (const Request& order : submit->requests) steps.emplace_back(step.index(), order.key);
+    }
+  }
+  return steps;
+}
 
 }  // namespace
 
@@ -18,10 +37,25 @@ Halting::Halting(Shell& shell)
   }
   if (!is_halted()) return;
   const replica::Log& log = replica_.log();
-  if (at_ > log.base() && at_ <= log.last_index()) hash_ = hash_of(log.at(at_));
+  if (at_ > log.base() && at_ <= log.last_index()) note_entry(log.at(at_));
   telemetry::log_error(
       "apply_halted",
       {{"index", at_}, {"hash", hash_}, {"advice", "see ops/docs/runbook-apply-halted.md"}});
+}
+
+/// Decoding is safe: the entry node decoded this command before it proposed it.
+void Halting::note_entry(const LogEntry& entry) {
+  hash_ = hash_of(entry);
+  const auto payload = codec::split_entry_payload(entry.payload.bytes());
+  if (entry.kind != EntryKind::command || !payload) return;
+  if (auto proposal = codec::decode_proposal(payload->proposal))
+    command_ = std::move(proposal->command);
+}
+
+bool Halting::is_repeated_by(const Command& command) const {
+  if (!is_halted()) return false;
+  const auto steps = order_steps(command);
+  return std::ranges::find_first_of(steps, order_steps(command_)) != steps.end();
 }
 
 bool Halting::stops_before(const LogEntry& entry) {
@@ -30,7 +64,7 @@ bool Halting::stops_before(const LogEntry& entry) {
     return false;
   }
   if (entry.index == at_ && hash_.empty()) {
-    hash_ = hash_of(entry);
+    note_entry(entry);
     telemetry::log_error("apply_halted", {{"index", at_}, {"hash", hash_}});
   }
   return true;

@@ -21,6 +21,9 @@ class Halting : Part {
   LogIndex at() const { return at_; }
   /// Of the entry that it does not apply, hexadecimal, the same on every node; empty: not seen yet.
   const std::string& hash() const { return hash_; }
+  /// Whether `command` does to one of its orders what that entry does. The entry's sender got no
+  /// answer and repeats it, which would crash a local room as well.
+  bool is_repeated_by(const Command& command) const;
 
   /// True: neither this entry nor any after it is to be applied. False: it is being applied now.
   bool stops_before(const LogEntry& entry);
@@ -33,10 +36,13 @@ class Halting : Part {
   bool refuses(Connection connection, const ClientMessage& message) const;
 
  private:
+  void note_entry(const LogEntry& entry);
+
   BlackBox own_box_;  ///< where the settings name none
   BlackBox& box_;
   LogIndex at_;
   std::string hash_;
+  Command command_;  ///< of that entry
 };
 
 }  // namespace vigie::actors

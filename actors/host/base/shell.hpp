@@ -29,6 +29,7 @@ namespace vigie::actors {
 inline constexpr std::string_view local_level_too_low = "level_too_low";
 inline constexpr std::string_view local_out_of_federation = "out_of_federation";
 inline constexpr std::string_view local_journal_unusable = "journal_unusable";
+inline constexpr std::string_view local_disk_stalled = "disk_stalled";
 
 /// What a node shows of its local room: to its clients, in its status and in its metrics.
 struct LocalRoomView {
@@ -84,12 +85,13 @@ struct Shell {
   /// UTC for which this node's doors judge keys: of this second, so that all of them say the same.
   UtcTime keys_at;
   UtcTime majority_time;  ///< like `keys_at`, unless most clocks contradict that; see Timekeeping
-  replica::LogPosition held;  ///< end of the log at our start
-  bool has_served = false;    ///< it has been in service since its start
-  bool has_scrubbed = false;  ///< it has checked all stored data since its start
-  bool leads = false;         ///< and the room has caught up
-  replica::SyncWatch syncs;   ///< fed with each write that is posted and confirmed
-  LocalRoomView local_room;   ///< the centre's, in both Hosts
+  replica::LogPosition held;            ///< end of the log at our start
+  bool has_served = false;              ///< it has been in service since its start
+  bool has_scrubbed = false;            ///< it has checked all stored data since its start
+  bool is_snapshot_unreadable = false;  ///< its last snapshot did not load, and was discarded
+  bool leads = false;                   ///< and the room has caught up
+  replica::SyncWatch syncs;             ///< fed with each write that is posted and confirmed
+  LocalRoomView local_room;             ///< the centre's, in both Hosts
   std::function<void(codec::LocalSummary&)> list_local_exams;  ///< empty: there are none
   SlowedSenders slowed{metrics.door};
   PeerLinks links;

@@ -23,6 +23,7 @@ HealthReports::Findings HealthReports::own_findings() const {
   add_if(disk.archive_file_damaged.last() > 0 || (was_damaged && is_unchecked), "archive_damaged",
          here);
   add_if(disk.archive_damaged.last() > 0, "records_damaged", here);
+  add_if(shell_.is_snapshot_unreadable, "snapshot_unreadable", here);
   add_if(disk.free_bytes.last() < 0.15 * disk.size_bytes.last(), "disk_filling", here);
   add_if(shell_.local_room.unavailable == local_journal_unusable, "local_room_unusable", here);
   for (const auto& peer : refused_peers_) found.push_back({"peer_refused", peer.first, here});

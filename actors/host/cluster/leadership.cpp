@@ -202,8 +202,9 @@ void Leadership::raise_level(Now now) {
 /// A centre that is heard but stays out of service cannot serve its readers either.
 bool Leadership::is_lost(Now now, SiteId site, const PeerView& peer, bool was_lost) {
   const ServiceProblem problem = service_.problem(site);
-  const bool is_stuck =
-      problem == ServiceProblem::no_leader || problem == ServiceProblem::not_committing;
+  const bool is_stuck = problem == ServiceProblem::no_leader ||
+                        problem == ServiceProblem::not_committing ||
+                        problem == ServiceProblem::disk_stalled;
   BootTime& since = out_of_service_since_[site];
   if (!is_stuck || service_.problem() != ServiceProblem::none)
     since = {};

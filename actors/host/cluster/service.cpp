@@ -16,7 +16,7 @@ constexpr std::size_t marks_max = 64;
 /// A problem of a newer release is still a problem.
 ServiceProblem problem_numbered(std::uint8_t number) {
   const auto problem = static_cast<ServiceProblem>(number);
-  return problem <= ServiceProblem::halted ? problem : ServiceProblem::not_committing;
+  return problem <= ServiceProblem::disk_stalled ? problem : ServiceProblem::not_committing;
 }
 
 const codec::SiteService* find_service(const std::vector<codec::SiteService>& all, SiteId site) {
@@ -83,10 +83,24 @@ bool Service::reaches_leader(Now now) const {
   return now.boot - leader_contact_at <= settings_.site_unreachable * 2;
 }
 
+/// Without such a quorum every commit waits for a slow disk, and moving clients gains nothing.
+bool Service::has_sound_quorum_elsewhere() const {
+  if (!leader_status()) return false;  // a leader hands over first
+  const auto is_sound_voter = [this](const Member& member) {
+    const auto peer = peers_.all().find(member.site);
+    if (!member.voter || peer == peers_.all().end() || !peer->second.status) return false;
+    return !peer->second.status->disk_slow && problem(member.site) == ServiceProblem::none;
+  };
+  const auto sound = std::ranges::count_if(replica_.members(), is_sound_voter);
+  return static_cast<std::size_t>(sound) > replica::voters(replica_.members()) / 2;
+}
+
 ServiceProblem Service::examine(Now now) const {
   if (settings_.is_quarantined() || is_refused_) return ServiceProblem::quarantined;
   if (halting_.is_halted()) return ServiceProblem::halted;
   if (room_.directory().version == 0) return ServiceProblem::not_founded;
+  if (shell_.syncs.is_stalled() && has_sound_quorum_elsewhere())
+    return ServiceProblem::disk_stalled;
   const bool is_current = current_at_ && now.boot - current_at_ <= delay_max();
   if (!replica_.leader()) {
     const bool may_be_electing =

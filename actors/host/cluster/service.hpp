@@ -3,6 +3,7 @@
 // An idle centre proposes nothing, so the node checks what a proposal would need. There is a leader
 // that has committed in its term; that leader receives this node's frames; and this node has
 // applied what the leader had committed a moment ago. Proposals that are under way must commit too.
+// A follower passes these checks on the other centres' disks, so its own disk is checked as well.
 //
 // Each node reports its own finding in its status. The leader adds what only it can see and sends
 // the list to all, so that every centre in service gives the same answer about the others.
@@ -63,6 +64,7 @@ class Service : Part {
   codec::SiteService finding(SiteId site) const;
   ServiceProblem examine(Now now) const;
   bool reaches_leader(Now now) const;
+  bool has_sound_quorum_elsewhere() const;
   ServiceProblem examine_peer(Now now, SiteId site, const PeerView& peer);
   ServiceProblem examine_legacy_peer(Now now, SiteId site, const codec::SiteStatus& status);
   bool examine_peers(Now now);

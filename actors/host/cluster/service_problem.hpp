@@ -17,12 +17,13 @@ enum class ServiceProblem : std::uint8_t {
   not_founded = 4,     ///< it has no directory yet: a new, empty or wiped node
   quarantined = 5,     ///< it quarantined itself, or its peers refuse it
   halted = 6,          ///< it no longer applies the log
+  disk_stalled = 7,    ///< its disk has stalled, and a quorum of the others has sound disks
 };
 
 constexpr replies::ServiceProblem in_reply(ServiceProblem problem) {
   using enum replies::ServiceProblem;
   constexpr replies::ServiceProblem by_number[] = {
-      none, no_leader, not_committing, unreachable, not_founded, quarantined, halted};
+      none, no_leader, not_committing, unreachable, not_founded, quarantined, halted, disk_stalled};
   return by_number[static_cast<std::size_t>(problem)];
 }
 

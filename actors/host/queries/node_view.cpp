@@ -26,7 +26,7 @@ RaftRole raft_role_of(const replica::Replica& replica) {
 CentreMode centre_mode_of(ServiceProblem problem) {
   using enum CentreMode;
   constexpr CentreMode modes[] = {connected, cut_off,     cut_off, unreachable,
-                                  starting,  quarantined, halted};
+                                  starting,  quarantined, halted,  cut_off};
   return modes[static_cast<std::size_t>(problem)];
 }
 

@@ -249,7 +249,7 @@ void QueryRunner::answer(Now now, AskedQuery asked) {
 }
 
 bool QueryRunner::may_start(const budget::Source& source) const {
-  if (source.lane == quick_lane) return true;
+  if (source.lane == quick_lane || is_disk_stalled()) return true;  // neither starts a job
   // A list holds a copy of its exams while it waits for the query thread.
   const auto is_own_list = [&](const auto& job) {
     return job->asked.key == source.key && job->asked.query.kind == QueryKind::exams;
@@ -276,7 +276,19 @@ void QueryRunner::run_waiting(Now now) {
   }
 }
 
+bool QueryRunner::is_disk_stalled() const {
+  return node_.service.problem() == ServiceProblem::disk_stalled;
+}
+
+/// A job waits behind the log's syncs. Its client asks another centre instead.
+void QueryRunner::refuse_stalled_jobs() {
+  for (const auto& job : jobs_) {
+    if (!job->is_abandoned.exchange(true)) send(job->asked, {Errc::disk_stalled});
+  }
+}
+
 void QueryRunner::end_round(Now now) {
+  if (is_disk_stalled()) refuse_stalled_jobs();
   run_waiting(now);
   round_time_us_ = 0;
 }
@@ -318,6 +330,7 @@ void QueryRunner::carry_out(Now now, const AskedQuery& asked, QueryOutcome outco
     return charge(now, asked.key, std::ssize(done->text) / reply_bytes_per_us);
   }
   if (!ports_.has_query_thread()) return send(asked, {Errc::unknown_command});
+  if (is_disk_stalled()) return send(asked, {Errc::disk_stalled});
   const auto job = jobs_.emplace_back(std::make_shared<Job>());
   job->asked = asked;
   archives_.write_rest();

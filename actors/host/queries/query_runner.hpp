@@ -85,6 +85,8 @@ class QueryRunner : Part {
   bool may_start(const budget::Source& source) const;
   std::size_t jobs_of(const PublicKey& key) const;
   void run_waiting(Now now);
+  bool is_disk_stalled() const;
+  void refuse_stalled_jobs();
   void charge(Now now, const PublicKey& key, std::int64_t cost_us);
   void finish_job(Now now, const std::shared_ptr<Job>& job, bool is_first_step);
   void continue_after(Now now, Job& job);

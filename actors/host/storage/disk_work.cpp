@@ -150,6 +150,7 @@ void DiskWork::work_apart(DiskJob& job) {
 }
 
 void DiskWork::carry_out(ReceiveSnapshot& received, DiskDone& done) {
+  trial_ = {};  // an own snapshot that was under way is abandoned
   for (const replica::WriteSnapshotChunk& chunk : received.chunks) {
     if (chunk.number == 0) must(journal_.abandon_snapshot(), "abandon_snapshot");
     failpoint(Failpoint::received_chunk_before);
@@ -167,10 +168,17 @@ void DiskWork::carry_out(const WriteOwnChunk& chunk, DiskDone&) {
   failpoint(Failpoint::own_chunk_before);
   must(journal_.write_snapshot_chunk(chunk.number, chunk.bytes), "own_chunk");
   failpoint(Failpoint::own_chunk_after);
+  if (chunk.number == 0) trial_ = {};
+  trial_.feed(chunk.bytes);
 }
 
 /// The disk may have a lot to catch up with: meanwhile votes and entries go on.
 void DiskWork::carry_out(FinishOwnSnapshot& own, DiskDone& done) {
+  if (const auto& loaded = trial_.finish(); !loaded) {
+    must(journal_.abandon_snapshot(), "abandon_snapshot");
+    done.then = OwnSnapshotUnreadable{loaded.error()};
+    return;
+  }
   const auto settles = journal_.settles_snapshot();
   must(settles, "settles_snapshot");
   if (!*settles) {

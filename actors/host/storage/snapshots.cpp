@@ -12,6 +12,7 @@ namespace {
 
 /// After each chunk: 50 MB a second, which a disk takes beside the log.
 constexpr Millis chunk_pause{5};
+constexpr Millis unreadable_retry = 1_min;
 
 }  // namespace
 
@@ -48,8 +49,9 @@ bool Snapshots::is_due() const {
          (!sends && entries >= settings_.snapshot_log_entries);
 }
 
-bool Snapshots::begin() {
-  const bool may = is_due() && !replica_.is_installing() && !room_.snapshot_begun();
+bool Snapshots::begin(Now now) {
+  const bool is_wanted = shell_.is_snapshot_unreadable ? now.boot >= retry_at_ : is_due();
+  const bool may = is_wanted && !replica_.is_installing() && !room_.snapshot_begun();
   if (!may) return false;
   const auto term = replica_.log().term(room_.applied());
   if (!term) return false;
@@ -65,7 +67,7 @@ bool Snapshots::begin() {
 
 bool Snapshots::step(Now now) {
   if (loader_ && !replica_.is_installing()) loader_.reset();  // given up half-way
-  if (!own_ && !begin()) return false;
+  if (!own_ && !begin(now)) return false;
   if (now.boot < own_->next) return false;
   if (own_->finishing) {
     if (std::exchange(own_->next, {})) finish();
@@ -109,6 +111,16 @@ void Snapshots::finished(Now now, const SnapshotMeta& meta) {
   replica_.compacted(now.boot, meta, kept);
   ports_.write(disk_job(CompactLog{kept}));
   snapshot_bytes_ = meta.bytes;
+  shell_.is_snapshot_unreadable = false;
+  own_.reset();
+}
+
+void Snapshots::discarded(Now now, const Error& why) {
+  telemetry::log_error(
+      "snapshot_unreadable",
+      {{"what", why.what}, {"advice", "see ops/docs/runbook-alerts.md#vigiesnapshotunreadable"}});
+  shell_.is_snapshot_unreadable = true;
+  retry_at_ = now.boot + unreadable_retry;
   own_.reset();
 }
 
@@ -121,7 +133,7 @@ void Snapshots::was_read_for(SiteId site) {
   if (--reads_[site] <= 0) reads_.erase(site);
 }
 
-void Snapshots::receive(const std::vector<replica::WriteSnapshotChunk>& chunks) {
+void Snapshots::receive(const std::vector<replica::WriteSnapshotChunk>& chunks, bool is_last) {
   for (const replica::WriteSnapshotChunk& chunk : chunks) {
     if (chunk.number == 0) {
       if (room_.snapshot_begun()) room_.abandon_snapshot();
@@ -135,17 +147,27 @@ void Snapshots::receive(const std::vector<replica::WriteSnapshotChunk>& chunks) 
       }
       loader_ = std::make_unique<room::SnapshotLoader>();
     }
-    const auto fed = loader_->feed(chunk.bytes.bytes());
-    VIGIE_ASSERT(fed && "a snapshot from the leader must be readable");
+    if (const auto fed = loader_->feed(chunk.bytes.bytes()); !fed) refuse_received(fed.error());
   }
+  if (!is_last) return;
+  auto room = std::exchange(loader_, nullptr)->finish();
+  if (!room) refuse_received(room.error());
+  received_ = std::move(*room);
+}
+
+void Snapshots::refuse_received(const Error& why) {
+  telemetry::log_error("leader_snapshot_unreadable",
+                       {{"leader", replica_.leader()},
+                        {"what", why.what},
+                        {"advice", "see ops/docs/runbook-alerts.md#vigiesnapshotunreadable"}});
+  ports_.leave(exit_begin_anew);
 }
 
 void Snapshots::install(const SnapshotMeta& meta) {
   failpoint(Failpoint::room_install_before);
-  auto room = loader_->finish();
-  loader_.reset();
-  VIGIE_ASSERT(room && "a snapshot from the leader must be whole");
-  room_ = std::move(*room);
+  VIGIE_ASSERT(received_.has_value());
+  room_ = *std::exchange(received_, std::nullopt);
+  shell_.is_snapshot_unreadable = false;
   VIGIE_ASSERT(room_.applied() == meta.index);
   snapshot_bytes_ = meta.bytes;
   log_bytes_ = 0;

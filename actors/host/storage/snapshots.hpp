@@ -28,8 +28,12 @@ class Snapshots : Part {
   void unsettled(Now now);
   /// The disk has it all.
   void finished(Now now, const SnapshotMeta& meta);
+  /// It did not load. The stored snapshot and the log stay, and another is tried later.
+  void discarded(Now now, const Error& why);
 
-  void receive(const std::vector<replica::WriteSnapshotChunk>& chunks);
+  /// Loads the chunks before the disk gets them. If they do not load, the process ends with its
+  /// snapshot and log unchanged: the node cannot catch up from this leader.
+  void receive(const std::vector<replica::WriteSnapshotChunk>& chunks, bool is_last);
   /// All of it came and is on the disk: the room is as it says from here on.
   void install(const SnapshotMeta& meta);
 
@@ -40,7 +44,7 @@ class Snapshots : Part {
   bool is_reading_for(SiteId site) const { return reads_.contains(site); }
 
   /// One is being made or received.
-  bool is_busy() const { return loader_ || own_; }
+  bool is_busy() const { return loader_ || received_ || own_; }
 
  private:
   struct Own {
@@ -54,7 +58,8 @@ class Snapshots : Part {
   };
   LogIndex trailing_from(LogIndex index) const;
   bool is_due() const;
-  bool begin();
+  bool begin(Now now);
+  void refuse_received(const Error& why);
   void finish();
 
   Archives& archives_;
@@ -62,7 +67,9 @@ class Snapshots : Part {
   std::uint64_t log_bytes_ = 0;  ///< applied since the last snapshot
   std::uint64_t snapshot_bytes_;
   std::unique_ptr<room::SnapshotLoader> loader_;
-  std::map<SiteId, int> reads_;  ///< chunks that the disk is reading, by recipient
+  std::optional<room::Room> received_;  ///< loaded, until the disk has it too
+  BootTime retry_at_;                   ///< after a snapshot that did not load
+  std::map<SiteId, int> reads_;         ///< chunks that the disk is reading, by recipient
 };
 
 }  // namespace vigie::actors

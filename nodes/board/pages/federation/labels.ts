@@ -78,6 +78,7 @@ addTexts({
   federation_state_not_founded: ['En démarrage', 'Starting'],
   federation_state_quarantined: ['En quarantaine', 'Quarantined'],
   federation_state_halted: ['Arrêté', 'Halted'],
+  federation_state_disk_stalled: ['Disque bloqué', 'Disk stalled'],
   federation_state_local_awaiting: ['Autonomie à confirmer', 'Awaits confirmation'],
   federation_state_local_open: ['En autonomie', 'Working alone'],
   federation_state_local_returning: ['De nouveau en service', 'Back in service'],

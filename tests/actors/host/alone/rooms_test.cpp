@@ -419,5 +419,49 @@ TEST(Rooms, AKillAtAnyStepLosesNothing) {
   }
 }
 
+TEST(Rooms, NoLocalRoomOpensOnAStalledDiskEvenDuringACut) {
+  Island c;
+  c.node().disk_held = true;
+  c.local(lyon, one("WRITTEN"));
+  EXPECT_FALSE(c.reaches(LocalState::open));
+  c.cut(marseille);
+  EXPECT_FALSE(c.reaches(LocalState::open));
+  EXPECT_EQ(c.shared().local_room().unavailable, local_disk_stalled);
+  c.node().disk_held = false;
+  EXPECT_TRUE(c.reaches(LocalState::open));
+}
+
+TEST(Rooms, HaltedCentresWorkAloneAndRefuseTheOrderThatHaltedThem) {
+  Island c;
+  const LogIndex entry = c.await(c.local(marseille, one("POISON"))).index;
+  c.run(1_s);
+  for (const SiteId site : three_sites) {
+    for (int crashes = 0; crashes < 3; ++crashes) {
+      c.kill(site);
+      begin_entry(c.at(site).black_box, entry);
+      c.start(site);
+    }
+  }
+  ASSERT_TRUE(c.reaches(LocalState::open));
+  ASSERT_TRUE(c.shared().node().halting.is_halted());
+  EXPECT_EQ(c.take(one("POISON")).code, Errc::program_fault);
+  Client requester(c, p_requester, Role::requester);
+  requester.room = c.status().room;
+  ASSERT_TRUE(requester.attach(marseille));
+  EXPECT_EQ(requester.ask(one("POISON")).code, Errc::program_fault);
+  EXPECT_EQ(requester.ask(one("NEXT")).code, Errc::ok);
+  EXPECT_FALSE(c.goes_final(one("STROKE"))) << "an entry after the halt may have this order";
+
+  for (const SiteId site : three_sites) {
+    c.kill(site);
+    ++c.at(site).build;
+    c.start(site);
+  }
+  c.run(1_s);
+  ASSERT_TRUE(c.reaches(LocalState::closed));
+  for (const char* number : {"POISON", "NEXT", "STROKE"})
+    EXPECT_EQ(exams_numbered(c.host(lyon), number), 1u) << number;
+}
+
 }  // namespace
 }  // namespace vigie::actors::test

@@ -68,5 +68,58 @@ TEST_F(SlowDisk, ForAShortTimeMovesNothing) {
   EXPECT_FALSE(work(20_s, {}));
 }
 
+class StalledDisk : public SlowDisk {
+ protected:
+  void SetUp() override {
+    c_.require([&] { return all_in_service(c_); });
+  }
+
+  /// @return Whether all centres stayed in service while an order came at each `interval`.
+  bool all_serve_for(Millis span, Millis interval = 500_ms) {
+    bool have_stayed = true;
+    for (Millis passed; passed < span; passed = passed + 100_ms) {
+      if (passed.value % interval.value == 0) c_.local(lyon, one(std::to_string(++number_)));
+      c_.run(100_ms);
+      have_stayed = have_stayed && all_in_service(c_);
+    }
+    return have_stayed;
+  }
+};
+
+TEST_F(StalledDisk, TakesItsCentreOutOfServiceAndMovesItsClients) {
+  const SiteId site = c_.follower();
+  Client anne(c_, p_anne, Role::reader, lyon);
+  ASSERT_TRUE(anne.attach(site));
+  c_.at(site).disk_held = true;
+  all_serve_for(18_s, 6_s);
+  for (const SiteId by : three_sites)
+    EXPECT_EQ(c_.host(by).node().service.problem(site), ServiceProblem::disk_stalled);
+  anne.renew(1);
+  c_.run(10_s);
+  EXPECT_EQ(anne.acks(1).at(0).second.code, Errc::timeout);
+  EXPECT_TRUE(is_unreachable(c_.host(c_.leader()), site)) << "another centre sends its reports";
+  c_.at(site).disk_held = false;
+  EXPECT_TRUE(c_.run_until([&] { return all_in_service(c_); }, 25_s));
+}
+
+TEST_F(StalledDisk, AtMostCentresTakesNoneOutOfService) {
+  for (const SiteId quick : {SiteId{}, c_.leader()}) {
+    for (const Millis interval : {500_ms, 25_s}) {
+      for (const SiteId site : three_sites) c_.at(site).write_time = site == quick ? 0_s : 2_s;
+      EXPECT_TRUE(all_serve_for(60_s, interval));
+      for (const SiteId site : three_sites) c_.at(site).write_time = {};
+      EXPECT_TRUE(all_serve_for(70_s, 10_s));
+    }
+  }
+}
+
+TEST_F(StalledDisk, ForTwelveSecondsTakesNoneOutOfService) {
+  const SiteId site = c_.follower();
+  c_.at(site).disk_held = true;
+  EXPECT_TRUE(all_serve_for(12_s, 3_s));
+  c_.at(site).disk_held = false;
+  EXPECT_TRUE(all_serve_for(70_s, 10_s));
+}
+
 }  // namespace
 }  // namespace vigie::actors::test
