@@ -173,6 +173,7 @@ void Centre::hang_up(Time span) {
 void Centre::calm() {
   calm_ = true;
   platter_.slow = 1;
+  platter_.is_hung = false;
   platter_.write_time = 0;
   platter_.capacity = 0;
   platter_.disk.fill_at(UINT64_MAX);
@@ -279,6 +280,7 @@ void Centre::on_event(std::uint32_t kind, std::uint64_t value) {
     case disk_done:
       if (!process_ || value != life_) return;
       if (is_paused()) return void(postponed_.emplace_back(disk_done, value));
+      if (platter_.is_hung) return world_.at(world_.now() + 100 * ms, *this, disk_done, value);
       process_->disk_finish();
       return soon();
     case start_now:
@@ -312,6 +314,11 @@ bool Centre::propose_locally(Command command, std::function<void(const Answer&)>
   process_->propose_locally(std::move(command), std::move(done));
   soon();
   return true;
+}
+void Centre::propose_after_read(Command command, std::function<void(const Answer&)> done) {
+  if (!process_) return;
+  process_->read_archive([this, command, done] { propose(command, done); });
+  soon();
 }
 void Centre::peer_frame(SiteId from, std::string bytes, const Promise& promise) {
   process_->peer_frame(from, std::move(bytes), promise);

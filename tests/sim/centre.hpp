@@ -63,6 +63,8 @@ class Centre final : public Target, public NodeSide, public Ground {
   /// A command of a hospital's feed at this door. @return false: nobody is there.
   bool propose(Command command, std::function<void(const Answer&)> done);
   bool propose_locally(Command command, std::function<void(const Answer&)> done);
+  /// As a patient merge: proposes `command` after a read of the archive.
+  void propose_after_read(Command command, std::function<void(const Answer&)> done);
 
   // NodeSide.
   bool is_running() const override { return process_ != nullptr; }

@@ -34,6 +34,7 @@ class CommandStorm {
       if (n == protocols_from) take_protocols(shared_);
       if (local_ && chance_.percent(5)) chance_.percent(50) ? copy_exam() : return_exam();
       step(local_ && chance_.percent(60) ? *local_ : shared_);
+      if (n % 20 == 0) check_invariants(shared_);
     }
     check_room(shared_);
     if (local_) check_room(*local_);
@@ -115,6 +116,10 @@ class CommandStorm {
     order.age_class = AgeClass::adult;
     order.patient_key = {1, orders_};
     order.sealed = "patient " + order.key.number;
+    if (chance_.percent(20)) {
+      order.flags = ExamFlag::announced;
+      if (chance_.percent(40)) order.modality = Modality::us;
+    }
     watch(place, from_node(place, Submit{{order}, "NW"}).exam);
   }
 
@@ -321,8 +326,11 @@ class CommandStorm {
       findings_.add("I28", "a deadline does not advance", place.room.applied(),
                     due.begin()->second);
     rules_.check_all(place.room.state());
+    check_invariants(place);
+  }
+  void check_invariants(const Place& place) {
     for (const std::string& what : room::violations(place.room))
-      findings_.add(what.substr(0, what.find(' ')), what + ", after a command storm");
+      findings_.add(what.substr(0, what.find(' ')), what + ", in a command storm");
   }
 
   World& world_;

@@ -156,6 +156,29 @@ Outcome slow_disks(const Options& options) {
   return rig.finish("leader_after=" + seconds_text(took));
 }
 
+enum class Victim { follower, leader };
+
+/// The last centre opens its local room without a confirmation, but must not on this disk.
+Outcome hung_disk(Options options, Victim victim) {
+  options.local_room = LocalRoom::as_released;
+  DirectedRig rig(options);
+  if (!rig.is_ok()) return rig.finish({});
+  const SiteId site = victim == Victim::leader ? rig.cluster.leader() : rig.follower();
+  Centre& centre = rig.cluster.centre(site);
+  centre.platter().is_hung = true;
+  rig.commit(site, rig.order(order_bytes));
+  const Time left = rig.await("the centre to leave service", 20 * second, [&] {
+    return rig.host(site).node().service.problem() == actors::ServiceProblem::disk_stalled;
+  });
+  rig.pass(3 * minute);
+  centre.platter().is_hung = false;
+  const Time returned = rig.await("the centre to return to service", 30 * second, [&] {
+    rig.require(!centre.platter().local, "a local room was opened on the stalled disk");
+    return rig.host(site).is_in_service();
+  });
+  return rig.finish("left_after=" + seconds_text(left) + " back_after=" + seconds_text(returned));
+}
+
 /// Wiped centres elect each other in terms that were used before, so the invariants do not apply.
 Outcome wiped_majority(const Options& options) {
   NoInvariants watch;
@@ -225,6 +248,8 @@ const std::vector<DirectedRun>& directed_runs() {
        [](const Options& o) { return broken_link(o, Break::from_leader); }},
       {"blocked_port", all, blocked_port},
       {"slow_disks", all, slow_disks},
+      {"hung_follower", all, [](const Options& o) { return hung_disk(o, Victim::follower); }},
+      {"hung_leader", all, [](const Options& o) { return hung_disk(o, Victim::leader); }},
       {"wiped_majority", all, wiped_majority},
       {"shortened_reboot", {"lan", "wan"}, shortened_reboot},
       {"stored_change", all, stored_change},

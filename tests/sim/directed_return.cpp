@@ -183,17 +183,23 @@ Outcome replay_to_thin_leader(const Options& options) {
   rig.send(request);
   rig.work_alone();
   rig.change_side(request);
+  // A burst on a line that has just become thin can cost the leader its term, and a new leader has
+  // no backlog. So the transport first adapts to the line.
+  Term term;
+  for (int i = 0; i < 10 && rig.is_ok() && term != rig.host({1}).replica().term(); ++i) {
+    term = rig.host({1}).replica().term();
+    const SiteId thin = rig.cluster.leader();
+    rig.cluster.network.throttle(thin, line_bits_per_second * (options.sites - 1) / 2, 0);
+    for (int n = 0; n < orders; ++n) rig.commit(thin, rig.order(order_bytes));
+  }
   rig.may_replay = false;
   rig.come_back();
   if (!rig.is_ok()) return rig.finish({});
   Centre& leader = rig.cluster.centre(rig.cluster.leader());
-  const Term term = rig.host(leader.site).replica().term();
-  rig.cluster.network.throttle(leader.site, line_bits_per_second * (options.sites - 1) / 2, 0);
   for (int i = 0; i < orders; ++i) leader.propose(rig.order(order_bytes), [](const Answer&) {});
   rig.may_replay = true;
   const Time took = rig.await_change_of_side(request.key, 2 * bits * second / line_bits_per_second);
-  rig.require(took > replay_within || rig.host(leader.site).replica().term() > term,
-              "the backlog did not delay the change, and the leader was not replaced");
+  rig.require(took > replay_within, "the backlog did not delay the change");
   return rig.finish("change_after=" + seconds_text(took));
 }
 

@@ -36,6 +36,7 @@ struct Platter {
   std::optional<site::GuardMark> guard;       ///< the file beside the folder (design D16)
   int slow = 1;                               ///< times slower than usual
   Time write_time = 0;                        ///< added to every synced write
+  bool is_hung = false;                       ///< no job of the shared journal ends
   std::uint64_t capacity = 0;                 ///< bytes; 0: enough
   static constexpr std::uint64_t reserve = 96 * 1024;  ///< the guard's (design D17)
   /// What a snapshot of the machine holds.

@@ -33,6 +33,7 @@ class Hospital final : public Person {
     switch (kind) {
       case new_order:
         if (!town_.closing) submit(++orders_);
+        if (!town_.calm && orders_ % 5 == 0) announce(orders_ + 1);
         answer_questions();
         make_more_images();
         if (!town_.closing && chance_.percent(8)) amend();
@@ -103,6 +104,19 @@ class Hospital final : public Person {
       town_.world.at(town_.world.now() + 5 * second + chance_.around(30 * second), *this, images,
                      number);
     }
+  }
+
+  /// A status message for an exam that is not ordered. Half are ultrasounds, and half get their
+  /// order later.
+  void announce(std::uint64_t number) {
+    bool needs_images = false;
+    Request announced = request(number, needs_images);
+    announced.flags = ExamFlag::announced;
+    announced.patient_key = {};
+    if (chance_.percent(50)) announced.modality = Modality::us;
+    if (chance_.percent(50)) announced.key.number += "S";
+    town_.centre(home_).propose(Submit{{announced}, "SC" + announced.key.number},
+                                [](const Answer&) {});
   }
 
   void ask(std::uint64_t number) {

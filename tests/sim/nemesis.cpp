@@ -322,7 +322,8 @@ void Nemesis::strike_disk(const Fault& fault, SiteId at) {
   Platter& platter = centre.platter();
   switch (fault.kind) {
     case FaultKind::slow_disk:
-      platter.slow = 10 + static_cast<int>(fault.x % 200);
+      platter.is_hung = fault.span > 15 * second && fault.x % 3 != 0;
+      if (!platter.is_hung) platter.slow = 10 + static_cast<int>(fault.x % 200);
       return;
     case FaultKind::disk_full:
       platter.capacity = platter.disk.bytes() + fault.x % (2 * Platter::reserve);
@@ -342,6 +343,7 @@ void Nemesis::lift(const Fault& fault) {
   switch (fault.kind) {
     case FaultKind::slow_disk:
       town_.centre(fault.a).platter().slow = 1;
+      town_.centre(fault.a).platter().is_hung = false;
       return;
     case FaultKind::disk_full:
       town_.centre(fault.a).platter().capacity = 0;

@@ -34,7 +34,7 @@ namespace vigie::sim {
   X(clog)              /* everything late */                                                      \
   X(loss)              /* much is lost */                                                         \
   X(clock_jump)        /* of a wall clock, up to an hour */                                       \
-  X(slow_disk)                                                                                    \
+  X(slow_disk)         /* or hung, in most of the longer faults */                                \
   X(disk_full)                                                                                    \
   X(io_error)          /* one write fails */                                                      \
   X(client_drop)       /* a client's connection breaks */                                         \

@@ -8,6 +8,7 @@
 #include "nodes/hospital/memory/twin_verdicts.hpp"
 #include "nodes/site/recovery.hpp"
 #include "ops/telemetry/node_metrics.hpp"
+#include "tests/sim/empty_index.hpp"
 
 namespace vigie::sim {
 namespace {
@@ -218,6 +219,10 @@ void Process::propose_locally(Command command, std::function<void(const Answer&)
   add(actors::ProposeCommand{actors::to_local_room, std::move(command), std::move(done)});
 }
 
+void Process::read_archive(std::function<void()> done) {
+  add(actors::FindClosedExams{{make_exam_id(site_, 1)}, {}, [done](const auto&) { done(); }});
+}
+
 void Process::close_round() {
   if (!clients_.empty()) add(actors::ClientInputs{std::move(clients_)});
   clients_.clear();
@@ -249,9 +254,18 @@ void Process::disk_finish() {
     if (mark.installed || !mark.entries.empty()) promise_.written_in = promise_.term;
     watch_.synced(site_, mark);
   }
+  EmptyIndex index;
+  actors::QuerySources sources{disk_.journal(), index};
+  for (const actors::QueryJob& job : std::exchange(queries_, {}))
+    add(actors::QueryDone{actors::to_shared_room, job(sources)});
 }
 
 // Outputs.
+
+/// Behind the disk's earlier jobs, as in nodes/site.
+void Process::run_query(actors::QueryJob job) {
+  disk_.post(actors::disk_job(actors::AfterArchive{[this, job] { queries_.push_back(job); }}));
+}
 
 void Process::leave(int code) {
   code_ = code;

@@ -48,6 +48,8 @@ class Process final : public actors::Ports {
   void time_passed() { is_time_ = true; }
   void propose(Command command, std::function<void(const Answer&)> done);
   void propose_locally(Command command, std::function<void(const Answer&)> done);
+  /// Reads the archive, as the HL7 listener does before a merge.
+  void read_archive(std::function<void()> done);
 
   /// Lets the actors act until all is done; one message less than `steps_left` if it is not 0.
   /// @return false: the process has ended meanwhile.
@@ -73,6 +75,8 @@ class Process final : public actors::Ports {
   void send_peers(std::vector<std::pair<SiteId, std::string>> frames) override;
   void send_clients(std::vector<std::pair<Connection, NodeMessage>> messages) override;
   void write(actors::DiskJob job) override { disk_.post(std::move(job)); }
+  bool has_query_thread() const override { return true; }
+  void run_query(actors::QueryJob job) override;
   void publish(AppliedBatchPtr batch) override;
   void subscribe(Connection connection, Subscribe wish, const Viewer& viewer) override;
   void directory_changed(std::shared_ptr<const Directory>) override {}
@@ -101,6 +105,7 @@ class Process final : public actors::Ports {
   Watch& watch_;
   ActorSystem actors_;
   Disk disk_;
+  std::vector<actors::QueryJob> queries_;  ///< run once the disk has done its current jobs
   Receivers receivers_;
   actors::SupervisedActors supervised_;
   actors::RoomHandle room_;

@@ -94,7 +94,7 @@ Answer SafetyRules::apply(room::Room& room, FedTime at, const Proposal& proposal
   if (room.level() != before || room.applied().value % entries_per_full_check == 0)
     check_all(state);
   ledger_.check({state, proposal.command, answer, effects}, std::move(parents));
-  note_if_held(state, proposal.command);
+  note_if_held(state, proposal);
   count_refusal(state, answer);
   return answer;
 }
@@ -203,29 +203,36 @@ void SafetyRules::check_urgency(const room::State& state, const Exam& child, con
        state, parent.id);
 }
 
-void SafetyRules::note_if_held(const room::State& state, const Command& command) {
-  const auto note = [&](const auto& sent) {
+/// The room stores a revision that awaits its review once, even if its author sends it under a
+/// second id. The author's edit under the first id then replaces it for both.
+void SafetyRules::follow_repeats(const Exam& exam, PersonId author, const ReviseReport& sent) {
+  const auto held = std::ranges::find_if(exam.held_texts, [&](const Report& one) {
+    return !one.settled && one.author == author && one.kind == sent.kind && one.text == sent.text;
+  });
+  if (held == exam.held_texts.end()) return;
+  std::set<ReportId>& repeats = repeats_[{held->id, author}];
+  if (std::ranges::count(exam.held_texts, sent.report, &Report::id) == 0)
+    repeats.insert(sent.report);
+  if (held->id != sent.report) return;
+  const std::string replaced = held_texts_[sent.report];
+  for (const ReportId repeat : repeats) {
+    if (held_texts_[repeat] == replaced) held_texts_[repeat] = sent.text;
+  }
+}
+
+void SafetyRules::note_if_held(const room::State& state, const Proposal& proposal) {
+  const auto* forwarded = std::get_if<FileReport>(&proposal.command);
+  const room::Session* session = state.sessions().find(proposal.session);
+  const PersonId author = forwarded ? forwarded->author : session ? session->person : PersonId{};
+  const auto note = [&]<class Sent>(const Sent& sent) {
     const Exam* exam = state.exams().find(state.resolve(sent.exam));
-    if (!exam) return;
-    for (const Report& held : exam->held_texts) {
-      if (held.text != sent.text) continue;
-      held_texts_[sent.report] = sent.text;
-      std::set<ReportId>& repeats = repeats_[{held.id, held.author}];
-      if (held.id != sent.report) {
-        if (std::ranges::count(exam->held_texts, sent.report, &Report::id) == 0)
-          repeats.insert(sent.report);
-        continue;
-      }
-      for (const ReportId repeat : repeats) {
-        std::string& text = held_texts_[repeat];
-        if (std::ranges::count(exam->held_texts, text, &Report::text) == 0) text = sent.text;
-      }
-    }
+    if (!exam || std::ranges::count(exam->held_texts, sent.text, &Report::text) == 0) return;
+    if constexpr (std::is_same_v<Sent, ReviseReport>) follow_repeats(*exam, author, sent);
+    held_texts_[sent.report] = sent.text;
   };
-  if (const auto* sign = std::get_if<Sign>(&command)) note(*sign);
-  if (const auto* revise = std::get_if<ReviseReport>(&command)) note(*revise);
-  if (const auto* forwarded = std::get_if<FileReport>(&command))
-    std::visit(note, forwarded->report);
+  if (const auto* sign = std::get_if<Sign>(&proposal.command)) note(*sign);
+  if (const auto* revise = std::get_if<ReviseReport>(&proposal.command)) note(*revise);
+  if (forwarded) std::visit(note, forwarded->report);
 }
 
 void SafetyRules::count_refusal(const room::State& state, const Answer& answer) {

@@ -91,7 +91,8 @@ class SafetyRules {
   void check_versions(const room::State& state, const Exam& exam);
   void check_withdrawal(const room::State& state, const Exam& exam);
   void check_urgency(const room::State& state, const Exam& child, const Exam& parent);
-  void note_if_held(const room::State& state, const Command& command);
+  void follow_repeats(const Exam& exam, PersonId author, const ReviseReport& sent);
+  void note_if_held(const room::State& state, const Proposal& proposal);
   void count_refusal(const room::State& state, const Answer& answer);
   void fail(const char* invariant, std::string what, const room::State& state, ExamId id);
   Seen& seen(const room::State& state, ExamId id) { return seen_[{state.local_room(), id}]; }
@@ -105,8 +106,7 @@ class SafetyRules {
   std::map<ReportId, Texts> reviewed_;  ///< by the reviewer's report, whose id an import keeps
   std::set<std::pair<ReportId, std::string>> versions_;  ///< checked where they first appeared
   std::map<ReportId, std::string> held_texts_;
-  /// The other ids under which a held text was sent. The room stores it once, so its author's edit
-  /// replaces it for them too.
+  /// The other ids under which a held text was sent.
   std::map<std::pair<ReportId, PersonId>, std::set<ReportId>> repeats_;
   Counts counts_{};
   LedgerRules ledger_{findings_, counts_};

@@ -23,16 +23,26 @@ std::string centre_text(SiteId site) { return "centre " + std::to_string(site.va
 
 /// An exam moves with its child readings. While a local reader does a mandatory one, nobody can
 /// sign the exam, and a move would only restart that reading.
-bool has_waiting_p0(const room::State& local) {
-  const auto is_mandatory_and_begun = [&](ExamId id) {
+bool is_under_mandatory_reading(const room::State& local, const Exam& exam) {
+  return std::ranges::any_of(exam.children, [&](ExamId id) {
     const Exam* child = local.exams().find(id);
     return child && child->is_mandatory && child->state == ExamState::reading;
-  };
-  return std::ranges::any_of(local.exams().slots(), [&](const auto& item) {
-    const Exam& exam = item.second.record;
-    return exam.urgency == Urgency::p0 && stage_of(exam) == ExamState::ready &&
-           std::ranges::none_of(exam.children, is_mandatory_and_begun);
   });
+}
+
+struct WaitingP0 {
+  bool exists = false;
+  bool can_move = false;
+};
+
+WaitingP0 waiting_p0(const room::State& local) {
+  WaitingP0 found;
+  for (const auto& [id, slot] : local.exams().slots()) {
+    if (slot.record.urgency != Urgency::p0 || stage_of(slot.record) != ExamState::ready) continue;
+    found.exists = true;
+    found.can_move |= !is_under_mandatory_reading(local, slot.record);
+  }
+  return found;
 }
 
 bool is_replay_by(Centre& centre, const Proposal& proposal) {
@@ -106,7 +116,24 @@ ServiceCheck::Conditions ServiceCheck::observe() const {
       topology.good[a][b] = topology.open[a][b] && !cluster_.network.is_degraded(centre.site, to);
     }
   }
+  topology.healthy &= ~excused_by_disk(topology.voters & topology.running);
   return seen;
+}
+
+/// A hung disk excuses its centre. A slow one does so only beside a quorum of quicker ones. Disks
+/// near the threshold count as both: a write also waits for the one before it.
+SiteSet ServiceCheck::excused_by_disk(SiteSet voters) const {
+  constexpr Time threshold = replica::sync_max.value * ms;
+  SiteSet hung, may_be_slow, may_be_quick;
+  for (std::size_t i = 1; i < cluster_.centres.size(); ++i) {
+    const Platter& disk = cluster_.centres[i]->platter();
+    hung[i] = disk.is_hung;
+    may_be_slow[i] = 2 * disk.longest_write(cluster_.options.profile) > threshold;
+    may_be_quick[i] = !disk.is_hung && disk.write_time < threshold;
+  }
+  const bool has_quick_quorum =
+      (may_be_quick & voters).count() > replica::voters(cluster_.invariants.members()) / 2;
+  return has_quick_quorum ? hung | may_be_slow : hung;
 }
 
 void ServiceCheck::begin_period(const Conditions& conditions) {
@@ -148,9 +175,10 @@ void ServiceCheck::probe(SiteId site) {
   // bound one after the other cannot show that none commits.
   const bool is_degraded = !expected_.in_service[site.value];
   sites_[site.value].probe_at = is_degraded ? cluster_.world.now() + degraded_probe_every : never;
-  cluster_.centre(site).propose(Tick{}, [this, site, period = period_since_](const Answer& answer) {
-    if (period == period_since_) answered(site, answer);
-  });
+  cluster_.centre(site).propose_after_read(
+      Tick{}, [this, site, period = period_since_](const Answer& answer) {
+        if (period == period_since_) answered(site, answer);
+      });
 }
 
 void ServiceCheck::answered(SiteId site, const Answer& answer) {
@@ -240,8 +268,10 @@ void ServiceCheck::check_return(SiteId site) {
                       !is_behind_leaders_backlog(cluster_, centre);
   if (is_overdue(state.replay_due_since, is_due && !has_replayed, replay_within))
     fail(site, "is in service, but does not replay its stored messages");
-  const bool has_p0 = is_bound && has_waiting_p0(local->room().state());
-  if (is_overdue(state.hand_over_due_since, has_p0, hand_over_within))
+  const WaitingP0 p0 = is_bound ? waiting_p0(local->room().state()) : WaitingP0{};
+  if (is_overdue(state.reviewed_due_since, p0.exists, reviewed_hand_over_within))
+    fail(site, "is in service, but a mandatory reading keeps a waiting P0 in its local room");
+  if (is_overdue(state.hand_over_due_since, p0.can_move, hand_over_within))
     fail(site, "is in service, but keeps a waiting P0 in its local room");
 }
 

@@ -1,6 +1,6 @@
-// Liveness while faults last. Every centre submits a command from time to time. Once the network
-// and the machines have been unchanged for a bound, the results and the nodes' reports are compared
-// with the oracle (topology.hpp):
+// Liveness while faults last. Every centre reads its archive and submits a command from time to
+// time. Once the network and the machines have been unchanged for a bound, the results and the
+// nodes' reports are compared with the oracle (topology.hpp):
 //
 //   - a centre that must be in service commits its own command, and all such centres report it so;
 //   - a centre that must be out of service is reported so by itself and by every centre in service;
@@ -22,6 +22,8 @@ namespace vigie::sim {
 
 /// From being in service: until a stored message, and a waiting P0, are in the shared room.
 inline constexpr Time replay_within = 3 * second, hand_over_within = 10 * second;
+/// A P0 may first wait for a local reader to finish its mandatory reading, or to lose their lease.
+inline constexpr Time reviewed_hand_over_within = hand_over_within + 60 * second;
 
 class ServiceCheck final : public Target {
  public:
@@ -63,8 +65,8 @@ class ServiceCheck final : public Target {
     Time claimed_since = 0;  ///< since when some centre has reported it as in service
     Time denied_since = 0;   ///< since when a centre that must be in service has denied that
     bool is_outage_counted = false;
-    std::size_t stored = 0;                              ///< messages that wait for their replay
-    Time replay_due_since = 0, hand_over_due_since = 0;  ///< 0: none is due
+    std::size_t stored = 0;  ///< messages that wait for their replay
+    Time replay_due_since = 0, hand_over_due_since = 0, reviewed_due_since = 0;  ///< 0: none is due
   };
   /// A centre that reports `site` as in service, and one that must be in service and does not.
   struct Reports {
@@ -72,6 +74,7 @@ class ServiceCheck final : public Target {
   };
 
   Conditions observe() const;
+  SiteSet excused_by_disk(SiteSet voters) const;
   void begin_period(const Conditions& conditions);
   Reports reports_on(SiteId site) const;
   void probe(SiteId site);
