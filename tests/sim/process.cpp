@@ -299,6 +299,7 @@ void Process::publish(AppliedBatchPtr batch) {
 /// As nodes/site keeps its guard file.
 void Process::second_passed() {
   supervised_.heartbeat();
+  VIGIE_ASSERT(!(host_ && host_->node().shell.is_snapshot_unreadable));
   if (host_ && platter_.guard && !host_->is_quarantined()) {
     const replica::Replica& replica = host_->replica();
     platter_.guard->kept =

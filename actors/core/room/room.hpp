@@ -82,6 +82,8 @@ class SnapshotLoader {
   Result<Room> finish();
 
  private:
+  friend class SnapshotTrial;
+  void drop(const Bits128& hash);
   Result<void> take_block(std::string_view block, const Bits128& hash);
   Result<void> take_privacy(std::string_view block);
   std::string pending_;
@@ -90,6 +92,8 @@ class SnapshotLoader {
   std::array<std::uint64_t, State::Tables::count> counts_{};  ///< records still to come, by table
   bool awaits_privacy_ = false;  ///< the snapshot has that block, after the scalars
   Bits128 digest_, seal_;
+  bool is_trial_ = false;
+  Bits128 dropped_;  ///< the share of the digest of the records that a trial has not kept
   Room room_;
 };
 

@@ -225,6 +225,8 @@ Result<void> SnapshotLoader::take_privacy(std::string_view block) {
   return {};
 }
 
+void SnapshotLoader::drop(const Bits128& hash) { dropped_ = plus(dropped_, hash); }
+
 Result<void> SnapshotLoader::take_block(std::string_view block, const Bits128& hash) {
   State& state = room_.state_;
   const auto next_section = [&] {
@@ -262,7 +264,7 @@ Result<void> SnapshotLoader::take_block(std::string_view block, const Bits128& h
     case 3: {
       Exam exam;
       if (!from_canonical(block, exam) || state.exams().contains(exam.id)) return corrupt("exam");
-      state.load_exam(std::move(exam), block, hash);
+      is_trial_ ? drop(hash) : state.load_exam(std::move(exam), block, hash);
       --counts_[0];
       break;
     }
@@ -279,7 +281,7 @@ Result<void> SnapshotLoader::take_block(std::string_view block, const Bits128& h
       OrderRecord order;
       if (!from_canonical(block, order) || state.orders().contains(order.exam))
         return corrupt("order");
-      state.load_order(order, block, hash);
+      is_trial_ ? drop(hash) : state.load_order(order, block, hash);
       --counts_[2];
       break;
     }
@@ -329,7 +331,7 @@ Result<void> SnapshotLoader::take_block(std::string_view block, const Bits128& h
     case 11: {
       Memo memo;
       if (!from_canonical(block, memo) || state.memos().contains(memo.key)) return corrupt("memo");
-      state.load_memo(std::move(memo), block, hash);
+      is_trial_ ? drop(hash) : state.load_memo(std::move(memo), block, hash);
       --counts_[8];
       break;
     }
@@ -354,7 +356,7 @@ Result<void> SnapshotLoader::take_block(std::string_view block, const Bits128& h
 Result<Room> SnapshotLoader::finish() {
   if (section_ != seal_section + 1 || !pending_.empty()) return corrupt("incomplete");
   room_.state_.settle();
-  if (room_.digest() != digest_) return corrupt("digest differs");
+  if (plus(room_.digest(), dropped_) != digest_) return corrupt("digest differs");
   return std::move(room_);
 }
 

@@ -8,9 +8,9 @@
 #include <deque>
 #include <functional>
 
+#include "actors/core/room/snapshot_trial.hpp"
 #include "actors/host/base/disk_job.hpp"
 #include "actors/host/base/ports.hpp"
-#include "actors/host/storage/snapshot_trial.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 #include "storage/journal/journal.hpp"
 
@@ -62,7 +62,7 @@ class DiskWork {
   telemetry::NodeMetrics& metrics_;
   std::function<void(DiskDone)> done_;
   Leave leave_;
-  SnapshotTrial trial_;         ///< of the own snapshot that is being written
+  room::SnapshotTrial trial_;   ///< of the own snapshot that is being written
   storage::WriteBatch closed_;  ///< exams that left the room: to be archived
   std::size_t closed_bytes_ = 0;
 };

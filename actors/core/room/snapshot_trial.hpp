@@ -1,6 +1,9 @@
 // Loads a snapshot while it is being written, as a restart would, and discards the room. The disk
 // thread replaces the stored snapshot only by one that has loaded, so a value that the writer
 // accepts and the reader refuses cannot keep a node from starting.
+//
+// Exams, orders and memos are dropped as soon as they are decoded and counted in the digest. A
+// trial therefore needs little memory, and frees no large room in one pause.
 #pragma once
 
 #include <memory>
@@ -8,10 +11,12 @@
 
 #include "actors/core/room/room.hpp"
 
-namespace vigie::actors {
+namespace vigie::room {
 
 class SnapshotTrial {
  public:
+  SnapshotTrial() { loader_->is_trial_ = true; }
+
   void feed(std::string_view chunk) {
     if (result_) result_ = loader_->feed(chunk);
   }
@@ -26,8 +31,8 @@ class SnapshotTrial {
   }
 
  private:
-  std::unique_ptr<room::SnapshotLoader> loader_ = std::make_unique<room::SnapshotLoader>();
+  std::unique_ptr<SnapshotLoader> loader_ = std::make_unique<SnapshotLoader>();
   Result<void> result_;
 };
 
-}  // namespace vigie::actors
+}  // namespace vigie::room
