@@ -2862,7 +2862,7 @@ struct SiteStatus {
   # acknowledged data.
   serviceProblem @20 :UInt8;
   # Only if the frame's `transport` is not 0. 0 in service, 1 no leader, 2 not committing, 3 unreachable,
-  # 4 not founded, 5 quarantined, 6 halted.
+  # 4 not founded, 5 quarantined, 6 halted, 7 disk stalled.
   via @21 :UInt16;
   # The centre that relays its frames to the leader. 0: none.
   hearsYou @22 :Bool;

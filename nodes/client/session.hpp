@@ -277,7 +277,7 @@ class Session {
 /// number, is sent again.
 constexpr bool is_temporary(Errc code) {
   return (static_cast<int>(code) >= 50 && static_cast<int>(code) < 70) ||
-         code == Errc::apply_halted || code == Errc::disk_stalled;
+         code == Errc::apply_halted;
 }
 
 /// About how many bytes of a frame `message` takes; never less than it does.

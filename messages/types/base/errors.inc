@@ -79,6 +79,9 @@ ERRC(43, erased, "erased", "the exam's data has been erased",
 ERRC(44, moved, "moved", "the exam is being moved from the local room to the shared room",
      "repeat the command in the shared room, or take the exam back with `read_here`",
      "l'examen est en cours de transfert vers la salle commune")
+ERRC(45, program_fault, "program_fault", "a fault in Vigie prevents this",
+     "work by phone, and report the fault to the developers",
+     "une erreur de Vigie l'empêche : téléphonez")
 // Not now (50..69): try again, with the same request number.
 ERRC(50, no_leader, "no_leader", "there is no quorum at the moment",
      "retry with the same request number", "pas de majorité en ce moment : recommencez")
@@ -91,6 +94,9 @@ ERRC(54, unreachable, "unreachable", "no centre answers", "check the network",
      "aucun centre ne répond")
 ERRC(55, kept, "kept", "stored at this centre, which forwards it once there is a quorum",
      "nothing is lost; retry with the same request number", "gardé ici, transmis dès que possible")
+ERRC(56, disk_stalled, "disk_stalled", "this node's disk has stalled",
+     "use another centre; repair the disk: ops/docs/runbook-alerts.md#vigiediskstalled",
+     "le disque de ce centre ne répond plus")
 // This machine (70..89): for the one who runs the site.
 ERRC(70, disk_full, "disk_full", "the disk is full", "free some disk space", "le disque est plein")
 ERRC(71, io_error, "io_error", "reading or writing failed", "check the disk",
@@ -112,9 +118,3 @@ ERRC(78, quarantined, "quarantined", "this node is quarantined: it may have lost
 ERRC(79, apply_halted, "apply_halted", "this node halted before a log entry that crashes it",
      "use another centre; install a fixed vigied: ops/docs/runbook-apply-halted.md",
      "ce nœud s'est arrêté avant une entrée")
-ERRC(80, disk_stalled, "disk_stalled", "this node's disk has stalled",
-     "use another centre; repair the disk: ops/docs/runbook-alerts.md#vigiediskstalled",
-     "le disque de ce centre ne répond plus")
-ERRC(81, program_fault, "program_fault", "a fault in Vigie prevents this",
-     "work by phone, and report the fault to the developers",
-     "une erreur de Vigie l'empêche : téléphonez")

@@ -173,8 +173,6 @@ void render_report(PdfService& service, const Call& call, const replies::ExamDet
 // POST exams/NUMBER/read-back: a report as the hospital will decode it, before it is signed.
 // It needs only a query, which a centre answers from its own state even when it is cut off.
 
-bool is_passing(Errc code) { return code >= Errc::no_leader && code <= Errc::unreachable; }
-
 struct TypedReport {
   std::string text;
   bool is_correction = false;
@@ -226,7 +224,7 @@ void read_report_back(const Call& call) {
     const RecentExams::Entry* known = nullptr;
     const auto details = replies::parse<replies::ExamDetail>(found.json);
     if (is_found && details) known = resumed.user.recent.remember(*details);
-    if (is_passing(found.code)) known = resumed.user.recent.find(resumed.rest);
+    if (client::is_temporary(found.code)) known = resumed.user.recent.find(resumed.rest);
     if (known) return resumed.reply(read_back_answer(resumed.request, *known, text));
     resumed.refuse({is_found ? Errc::unauthorised : found.code, {}});
   };

@@ -33,7 +33,7 @@ export function useLinkState(link: Link) {
 }
 
 const slowPauseMaxMs = 3000;
-const transientCodes = new Set(['unreachable', 'locked', 'no_leader', 'timeout', 'busy']);
+const transientCodes = new Set(['unreachable', 'locked', 'no_leader', 'timeout', 'busy', 'disk_stalled']);
 
 /** Calls `hear` with each message of the link. */
 export function useMessages(link: Link, onMessage: (message: Message) => void) {

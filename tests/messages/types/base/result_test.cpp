@@ -36,8 +36,8 @@ TEST(Errc, EveryCodeHasItsOwnNumberAndNameAndSaysWhatToDo) {
 // The last enumerator of each range is catalogued, and so is everything between (no holes).
 TEST(Errc, EveryRangeIsCataloguedWithoutHoles) {
   const std::pair<Errc, Errc> ranges[] = {{Errc::ok, Errc::duplicate_site},
-                                          {Errc::stale, Errc::moved},
-                                          {Errc::no_leader, Errc::kept},
+                                          {Errc::stale, Errc::program_fault},
+                                          {Errc::no_leader, Errc::disk_stalled},
                                           {Errc::disk_full, Errc::apply_halted}};
   std::size_t expected = 0;
   for (const auto& [first, last] : ranges) {
