@@ -143,7 +143,8 @@ void check_exam(Check& check, const Exam& e) {
     return;  // it came by no order
   }
   // Its key may have passed to a call, which drops the key when it is linked to its written order.
-  if (is_ended_unread(e.state) && !state.orders().contains(e.id)) return;
+  const bool may_lose_key = e.reason == joined_reason || has(e.flags, ExamFlag::phoned);
+  if (may_lose_key && is_ended_unread(e.state) && !state.orders().contains(e.id)) return;
   const OrderRecord* order = state.order_of(order_hash(e.request.key));
   check.expect(order != nullptr, "I8 an exam has its order key", e);
   check.expect(!order || order->exam == e.id || order->generation > e.generation,
