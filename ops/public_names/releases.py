@@ -10,7 +10,7 @@ ALWAYS, OPTIONAL = " (always)", " (optional)"
 
 def versions() -> list[str]:
     """Those of the changelog, newest first."""
-    return re.findall(r"(?m)^## (\d+\.\d+\.\d+)\b", (ROOT / "CHANGELOG.md").read_text("utf-8"))
+    return re.findall(r"(?m)^## \W*v?(\d+\.\d+\.\d+)\b", (ROOT / "CHANGELOG.md").read_text("utf-8"))
 
 
 def released(kind: str) -> list[str]:
