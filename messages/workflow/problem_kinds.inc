@@ -46,7 +46,7 @@ PROBLEM(local_room_frozen, page, both, centre, rejoin, "vigiequarantined",
 PROBLEM(local_room_closing, warning, engineer, centre, runbook, "runbook-working-alone.md",
   "{0}: its empty local room will close", "{0} : sa salle locale, vide, va fermer")
 PROBLEM(local_room_unusable, page, both, centre, log, "vigielocalroomunusable",
-  "{0}: the journal of its local room cannot be opened", "{0} : salle locale illisible, ses examens ne sont pas lus")
+  "{0}: the journal of its local room cannot be used", "{0} : salle locale illisible, ses examens ne sont pas lus")
 PROBLEM(cannot_work_alone, ticket, engineer, centre, network, "vigiecutoff",
   "{0}: it cannot work alone, because the federation is below level 9", "{0} : autonomie impossible avant le niveau 9")
 

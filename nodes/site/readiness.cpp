@@ -56,7 +56,7 @@ ReadyAnswer readiness(const Readiness& node) {
 
 ReadyAnswer order_readiness(const Readiness& node) {
   ReadyAnswer answer = readiness(node);
-  const bool can_store = node.intake_open && node.problem != actors::ServiceProblem::disk_stalled;
+  const bool can_store = node.intake_open && node.is_local_room_usable;
   if (node.local_room == LocalState::open && can_store) answer.status = 200;
   return answer;
 }

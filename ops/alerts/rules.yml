@@ -98,7 +98,7 @@ groups:
         expr: max by (site) (vigie:problem{kind="local_room_unusable"})
         labels: {severity: detail, team: both, detail: The exams of its local room are not being read}
         annotations:
-          summary: "{{ $labels.site }} cannot open the journal of its local room."
+          summary: "{{ $labels.site }} cannot use the journal of its local room."
           runbook: ops/docs/runbook-alerts.md#vigielocalroomunusable
       - alert: VigieStoredMessageRefused
         expr: max by (site) (increase(vigie_local_room_failed_replays_total[15m])) > 0

@@ -110,6 +110,8 @@ class WorkingAlone(demo.Case):
         for site in nodes.sites:
             self.halt(site, entry)
         wait_for_state(nodes, OVERSEAS, "open")
+        dump = nodes.vigie("journal", "dump", nodes.path("lyon"), "--from", str(entry), config=None)
+        self.assertIn('"CRASHES"', dump.splitlines()[0])
         with self.assertRaisesRegex(demo.Trouble, "Erreur interne"):
             nodes.own.send_alone("CRASHES", stroke("CRASHES"))
         nodes.image_a_stroke(nodes.own, "HALTED")

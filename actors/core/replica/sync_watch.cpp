@@ -22,6 +22,10 @@ bool SyncWatch::is_slow(BootTime now) {
 
 bool SyncWatch::is_stalled() const { return stalled_at_ && judged_at_ - stalled_at_ < stall_shown; }
 
+bool SyncWatch::is_hung() const {
+  return !waiting_.empty() && judged_at_ - waiting_.front().since > hung_after;
+}
+
 void SyncWatch::judge(BootTime now) {
   const bool waits = !waiting_.empty() && now - waiting_.front().since > sync_max;
   if (waits || late_ * 100 > ended_) {

@@ -27,6 +27,8 @@ class SyncWatch {
   /// This begins later and ends sooner than is_slow(). When all disks slow down and recover
   /// together, each node therefore knows of the others for as long as its own is stalled.
   bool is_stalled() const;
+  /// Likewise: a write has waited longer than any on a merely slow disk would.
+  bool is_hung() const;
   /// How long the last completed write took, including its wait for earlier ones.
   Millis latest() const { return latest_; }
 
@@ -58,5 +60,7 @@ inline constexpr Millis slow_shown = 60_s;
 inline constexpr Millis stall_after = 5_s;
 /// A stall ends this long after the last slow write.
 inline constexpr Millis stall_shown = 20_s;
+/// Twice the slowest write for which timeouts allow: a write also waits for the one before it.
+inline constexpr Millis hung_after = 20_s;
 
 }  // namespace vigie::replica

@@ -198,7 +198,8 @@ struct InputHandler {
     const SiteId leader = shared.replica().leader();
     const Site* relay = leader ? shared.directory().site(shared.relay_to(leader)) : nullptr;
     x.done({node.service.problem(), node.shell.ports.intake_open(), node.service.is_refused(),
-            relay ? relay->name : std::string{}, rooms.status().state});
+            relay ? relay->name : std::string{}, rooms.status().state,
+            shared.local_room().unavailable != local_journal_unusable});
   }
   void operator()(UpdateMetrics& x) const {
     actor.around.export_metrics(shared, rooms.local(), now);

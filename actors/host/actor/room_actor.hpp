@@ -31,6 +31,7 @@ struct Readiness {
   bool is_refused = false;  ///< quarantined by its peers, and not by itself
   std::string via = {};     ///< the centre that relays its messages to the leader; empty: none
   LocalState local_room = LocalState::closed;
+  bool is_local_room_usable = true;
 };
 
 // Notifications. Those for a local room that has closed are dropped.

@@ -76,6 +76,13 @@ void Rooms::work(Now now) {
 
 bool Rooms::is_frozen() const { return opening_ && opening_->record().frozen_at; }
 
+/// The local room is open, but can apply or store nothing.
+bool Rooms::is_local_stuck() const {
+  if (!opening_) return false;
+  const NodeView& local = opening_->host().node();
+  return local.halting.is_halted() || local.shell.syncs.is_hung();
+}
+
 /// The exams of a quarantined node may have been read and handed over by another copy of it.
 void Rooms::follow_quarantine(Now now) {
   if (shared_.is_in_service() || now.boot >= probation_ends_) probation_ends_ = {};
@@ -94,6 +101,7 @@ void Rooms::follow_quarantine(Now now) {
 void Rooms::exchange(Now now) {
   if (status().room == 0 || status().state != mode_.state() || probation_ends_) return;
   const bool is_returning = status().state == LocalState::returning;
+  if (is_returning && !opening_->is_stored()) return;
   if (opening_->hazards().work(now, is_returning)) needs_pump_ = true;
   LocalReturn& handover = opening_->handover();
   if (is_returning ? handover.work(now) : handover.take_back(now)) needs_pump_ = true;
@@ -115,7 +123,7 @@ void Rooms::follow_readings(Now now) {
 LocalMode::Facts Rooms::facts() const {
   const Site* self = shared_.directory().site(shared_.settings().self);
   return {
-      // A centre with a stalled disk reaches the quorum, so it empties a local room that it has.
+      // A centre with a stalled disk reaches the quorum, so its local room takes no new work.
       .is_in_service = shared_.is_in_service() ||
                        shared_.node().service.problem() == ServiceProblem::disk_stalled,
       .may_open = obstacle().empty(),
@@ -132,8 +140,7 @@ LocalMode::Facts Rooms::facts() const {
 std::string_view Rooms::obstacle() const {
   const Site* self = shared_.room().directory().site(shared_.settings().self);
   const bool is_member = self && self->membership != Membership::removed;
-  const bool is_local_halted = opening_ && opening_->host().node().halting.is_halted();
-  if (journal_error_ != Errc::ok || is_local_halted) return local_journal_unusable;
+  if (journal_error_ != Errc::ok || is_local_stuck()) return local_journal_unusable;
   if (!is_member || is_frozen() || shared_.node().service.mode() == NodeMode::quarantined)
     return local_out_of_federation;
   if (shared_.node().shell.syncs.is_stalled()) return local_disk_stalled;
@@ -244,6 +251,8 @@ LocalState Rooms::state_to_announce() const {
   const LocalState wanted = mode_.state();
   if (!mode_.has_opened()) return wanted;
   if (is_frozen() && !mode_.is_in_service()) return LocalState::closed;
+  // Its clients must not wait for a record that is never stored. Orders and exams still do.
+  if (wanted == LocalState::returning && status().room != 0 && is_local_stuck()) return wanted;
   const bool is_durable =
       opening_ && opening_->is_ready() && (wanted == LocalState::open || opening_->is_stored());
   return is_durable ? wanted : status().state;

@@ -67,6 +67,7 @@ class Rooms {
   void follow_quarantine(Now now);
   void exchange(Now now);
   bool is_frozen() const;
+  bool is_local_stuck() const;
   void follow_readings(Now now);
   LocalMode::Facts facts() const;
   std::string_view obstacle() const;

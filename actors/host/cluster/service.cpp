@@ -84,12 +84,14 @@ bool Service::reaches_leader(Now now) const {
 }
 
 /// Without such a quorum every commit waits for a slow disk, and moving clients gains nothing.
+/// Compared with a hung disk, a slow one is sound.
 bool Service::has_sound_quorum_elsewhere() const {
   if (!leader_status()) return false;  // a leader hands over first
   const auto is_sound_voter = [this](const Member& member) {
     const auto peer = peers_.all().find(member.site);
     if (!member.voter || peer == peers_.all().end() || !peer->second.status) return false;
-    return !peer->second.status->disk_slow && problem(member.site) == ServiceProblem::none;
+    if (peer->second.status->disk_slow && !shell_.syncs.is_hung()) return false;
+    return problem(member.site) == ServiceProblem::none;
   };
   const auto sound = std::ranges::count_if(replica_.members(), is_sound_voter);
   return static_cast<std::size_t>(sound) > replica::voters(replica_.members()) / 2;
@@ -126,6 +128,15 @@ void Service::housekeep(Now now) {
   const BootTime waiting = proposals_.waiting_since();
   const bool needs_probe = waiting && proposals_.count() == 0 && room_.directory().version > 0;
   if (needs_probe && replica_.leader()) local_(now, Tick{}, [](const Answer&) {});
+  probe_stalled_disk(now);
+}
+
+/// A stall ends when no write has been slow for a while. Without these writes, that would also
+/// happen on a quiet night, and the centre would enter and leave service by turns.
+void Service::probe_stalled_disk(Now now) {
+  if (problem_ != ServiceProblem::disk_stalled || now.boot < disk_probe_at_) return;
+  disk_probe_at_ = now.boot + replica::stall_shown / 2;
+  local_(now, Tick{}, [](const Answer&) {});
 }
 
 bool Service::update(Now now) {

@@ -68,6 +68,7 @@ class Service : Part {
   ServiceProblem examine_peer(Now now, SiteId site, const PeerView& peer);
   ServiceProblem examine_legacy_peer(Now now, SiteId site, const codec::SiteStatus& status);
   bool examine_peers(Now now);
+  void probe_stalled_disk(Now now);
   void note_cut_off(Now now);
 
   const Peers& peers_;
@@ -81,6 +82,7 @@ class Service : Part {
   bool is_cut_off_ = false;
   bool is_loss_logged_ = false;
   BootTime served_at_;
+  BootTime disk_probe_at_;
 
   SiteId leader_;  ///< the last one known
   Term term_;

@@ -251,6 +251,19 @@ void CopyUpdater::finish(Errc code) {
   for (const Done& done : std::exchange(waiting_, {})) done(code);
 }
 
+/// The hospital's change is valid and acknowledged, but the copy will be read without it.
+void CopyUpdater::report_unapplied(const Exam& copy, std::uint64_t number) {
+  const auto noted = [this, copy, number, inbox = shared_.inbox](const Answer& answer) {
+    inbox->post([this, copy, number, code = answer.code] {
+      is_not_now(code) ? finish(code) : apply_stored(copy, number);
+    });
+  };
+  local_.propose(NoteRefusedMessage{copy.id,
+                                    "Modification non appliquée (erreur interne) : vérifier le "
+                                    "côté et le patient par téléphone"},
+                 noted);
+}
+
 /// The messages stay stored, and a refusal is reported when they are replayed.
 void CopyUpdater::apply_stored(const Exam& copy, std::uint64_t number) {
   const std::vector<Subject> subjects =
@@ -264,8 +277,10 @@ void CopyUpdater::apply_stored(const Exam& copy, std::uint64_t number) {
     if (!message && message.error().code == Errc::busy) return finish(Errc::busy);
     if (!message || message->orders.empty()) continue;
     const auto applied = [this, copy, number = at->first](const Verdict& verdict) {
-      const Errc* code = std::get_if<Errc>(&verdict.answer);
-      code ? finish(*code) : apply_stored(copy, number);
+      if (const Errc* code = std::get_if<Errc>(&verdict.answer)) return finish(*code);
+      const auto* refusal = std::get_if<hl7::Refusal>(&std::get<hl7::Answer>(verdict.answer));
+      if (refusal && is_internal_error(*refusal)) return report_unapplied(copy, number);
+      apply_stored(copy, number);
     };
     auto found = [this, applied, copy, number = at->first,
                   about = *message](const std::shared_ptr<const BothRooms>& rooms) mutable {

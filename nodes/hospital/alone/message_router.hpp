@@ -81,6 +81,7 @@ class CopyUpdater {
  private:
   void update_next();
   void confirm(ExamId copy);
+  void report_unapplied(const Exam& copy, std::uint64_t number);
   void finish(Errc code);
   /// Runs the stored messages after `number` that concern `copy` against the local room.
   void apply_stored(const Exam& copy, std::uint64_t number);

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "messages/codec/proposal_codec.hpp"
+#include "messages/types/protocol/batch.hpp"
 #include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
 #include "storage/journal/record.hpp"
@@ -84,6 +85,15 @@ struct KeyFields {
     row["message"] = c.message_id;
     row["orders"] = Json::array();
     for (const Request& r : c.requests) row["orders"].push_back(order_of(r.key));
+  }
+  void operator()(const Amend& c) const { row["order"] = order_of(c.request.key); }
+  void operator()(const Batch& c) const {
+    for (const BatchStep& step : c.steps) {
+      const Command command = command_of(step);
+      Json part = {{"command", name_of(command)}};
+      std::visit(KeyFields{part}, command);
+      row["steps"].push_back(std::move(part));
+    }
   }
   void operator()(const ApplyDirectory& c) const { row["version"] = c.directory.version; }
   void operator()(const ChangeSite& c) const { row["name"] = c.site.name; }

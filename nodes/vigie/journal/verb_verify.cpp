@@ -76,7 +76,11 @@ class Verification {
   }
 
   Result<Replayed> rebuild() const {
-    if (extent_ == Extent::whole_log) return replay_silently(journal_);
+    if (extent_ == Extent::whole_log) {
+      auto replayed = replay_silently(journal_);
+      // An entry of a newer release is no damage.
+      if (replayed || replayed.error().code != Errc::wrong_version) return replayed;
+    }
     auto room = load_snapshot(journal_);
     if (!room) return room.error();
     return Replayed{.ends = {room->archive_end()}, .room = std::move(*room)};

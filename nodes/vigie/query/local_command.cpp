@@ -26,7 +26,7 @@ std::string obstacle_text(const std::string& code) {
   if (code == "level_too_low") return "the federation is below level 9";
   if (code == "out_of_federation") return "its node is starting, quarantined or removed";
   if (code == "disk_stalled") return "its disk has stalled";
-  return code == "journal_unusable" ? "the journal of its local room cannot be opened" : code;
+  return code == "journal_unusable" ? "the journal of its local room cannot be used" : code;
 }
 
 struct LocalOptions {

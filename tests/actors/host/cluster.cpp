@@ -279,6 +279,7 @@ void LocalNode::kill() {
 }
 
 bool LocalNode::work() {
+  if (disk_held) return false;
   if (jobs_.empty()) return false;
   std::deque<DiskJob> jobs = std::exchange(jobs_, {});
   disk_work_->work(jobs);

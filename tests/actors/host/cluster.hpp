@@ -95,6 +95,7 @@ class LocalNode final : public LocalRoomPorts, public Ports {
 
   std::unique_ptr<storage::MemoryDisk> disk;
   std::size_t messages = 0;  ///< stored HL7 messages
+  bool disk_held = false;    ///< jobs wait
   bool is_unusable = false;  ///< open() fails
 
  private:

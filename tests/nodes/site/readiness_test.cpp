@@ -52,6 +52,9 @@ TEST(Readiness, ACentreThatWorksAloneIsReadyOnlyForOrders) {
   EXPECT_EQ(readiness(node).status, 503);
   EXPECT_EQ(order_readiness(node).status, 200);
   EXPECT_TRUE(in_words(node).starts_with("Working alone"));
+  node.is_local_room_usable = false;
+  EXPECT_EQ(order_readiness(node).status, 503);
+  node.is_local_room_usable = true;
   node.intake_open = false;
   EXPECT_EQ(order_readiness(node).status, 503);
 }

@@ -72,8 +72,8 @@ addTexts({
   local_confirm_alarm: ['AUTONOMIE À CONFIRMER', 'CONFIRM WORKING ALONE'],
   local_confirm_title: ['{0} : fonctionner en autonomie', '{0}: work alone'],
   local_confirm_phone: [
-    'Vérifiez d’abord par téléphone que les autres centres sont bien injoignables par le réseau, ou arrêtés.',
-    'First check by phone that the other centres are really unreachable over the network, or down.',
+    'Vérifiez d’abord par téléphone que les autres centres sont bien injoignables par le réseau, éteints, ou arrêtés sur une erreur.',
+    'First check by phone that the other centres are really unreachable over the network, down or halted.',
   ],
   local_confirm_how: [
     'Le centre ouvre une salle d’attente locale, vide, et lit lui-même les nouvelles demandes de ses hôpitaux. Il rejoint la fédération tout seul quand la liaison est rétablie.',

@@ -463,5 +463,21 @@ TEST(Rooms, HaltedCentresWorkAloneAndRefuseTheOrderThatHaltedThem) {
     EXPECT_EQ(exams_numbered(c.host(lyon), number), 1u) << number;
 }
 
+TEST(Rooms, ALocalRoomWhoseDiskHangsIsReportedAndReleasesItsClients) {
+  Island c;
+  c.work_alone();
+  c.take(one("BEFORE"));
+  c.node().disk_held = c.node().local.disk_held = true;
+  EXPECT_NE(c.take(one("HANGS")).code, Errc::ok);
+  c.run(15_s);
+  EXPECT_EQ(c.shared().local_room().unavailable, local_journal_unusable);
+  c.heal(marseille);
+  c.run(40_s);
+  EXPECT_EQ(c.status().state, LocalState::returning);
+  c.node().disk_held = c.node().local.disk_held = false;
+  EXPECT_TRUE(c.reaches(LocalState::closed));
+  EXPECT_EQ(exams_numbered(c.host(lyon), "BEFORE"), 1u);
+}
+
 }  // namespace
 }  // namespace vigie::actors::test

@@ -121,5 +121,20 @@ TEST_F(StalledDisk, ForTwelveSecondsTakesNoneOutOfService) {
   EXPECT_TRUE(all_serve_for(70_s, 10_s));
 }
 
+TEST_F(StalledDisk, StaysOutOfServiceThroughAQuietNight) {
+  const SiteId site = c_.follower();
+  c_.at(site).write_time = 1500_ms;
+  all_serve_for(20_s);
+  EXPECT_FALSE(c_.run_until([&] { return c_.host(site).is_in_service(); }, 3_min));
+}
+
+TEST_F(StalledDisk, ThatHangsStaysOutOfServiceBesideASlowOne) {
+  const SiteId site = c_.follower();
+  c_.at(site).disk_held = true;
+  c_.at(third_site(site, c_.leader())).write_time = 1500_ms;
+  all_serve_for(25_s, 5_s);
+  EXPECT_EQ(c_.host(site).node().service.problem(), ServiceProblem::disk_stalled);
+}
+
 }  // namespace
 }  // namespace vigie::actors::test

@@ -22,6 +22,8 @@ struct SecondRoom final : LocalRoomPort {
   Phase phase() const override { return current; }
   bool is_frozen() const override { return frozen; }
   void propose(Command command, std::function<void(const Answer&)> done) override {
+    if (refuses_changes && !std::holds_alternative<NoteRefusedMessage>(command))
+      return done(refuse(Error{Errc::program_fault, {}}));
     room.propose(std::move(command), std::move(done));
   }
   void find(std::vector<ExamQuery> queries,
@@ -57,6 +59,7 @@ struct SecondRoom final : LocalRoomPort {
   Hospital room;
   Phase current = Phase::open;
   bool frozen = false;
+  bool refuses_changes = false;
 };
 
 /// The shared room's intake. With `is_full`, it takes nothing but the note of a refusal.
@@ -295,6 +298,15 @@ TEST_F(WorkingAlone, AnExamThatIsReadHereGetsTheStoredAndTheLaterChanges) {
   EXPECT_EQ(local.room.exams().at(0).request.side, Side::both);
   start_return();
   EXPECT_EQ(shared.exams().at(0).request.side, Side::both);
+}
+
+TEST_F(WorkingAlone, ACopyThatCannotTakeTheChangeThatHaltedTheNodeGetsATask) {
+  ordered_before(ExamState::ready);
+  send(lea + limb("XO", "R"));
+  local.refuses_changes = true;
+  read_here();
+  EXPECT_TRUE(has_task(local.room.exams().at(0), TaskKind::refused_message));
+  EXPECT_TRUE(local.outdated.empty());
 }
 
 TEST_F(WorkingAlone, ACopyGetsTheStoredChangesAfterACrashAndOnlyOnce) {

@@ -61,6 +61,7 @@ TEST_F(StoredRoom, WithABrokenInvariantIsIntactAndAFaultOfTheProgram) {
 
 TEST_F(StoredRoom, IsBackedUpWithAnEntryThatThisProgramCannotApply) {
   EXPECT_TRUE(store(EntryKind::command, "an entry of a newer release"));
+  EXPECT_EQ(exit_code_of("verify"), Exit::ok);
   EXPECT_NE(exit_code_of("replay"), Exit::ok);
 }
 
