@@ -376,7 +376,7 @@ class FileReader {
 
 bool is_temporary(Errc code) {
   const auto number = static_cast<std::uint16_t>(code);
-  return (number >= 50 && number < 70) || code == Errc::retry_from;
+  return (number >= 50 && number < 70) || code == Errc::retry_from || code == Errc::apply_halted;
 }
 
 void History::read(const std::string& path, Verdict& verdict) {

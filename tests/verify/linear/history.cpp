@@ -44,7 +44,7 @@ Said said_by(const Command& command) {
 
 bool is_temporary(Errc code) {
   const auto number = static_cast<std::uint16_t>(code);
-  return (number >= 50 && number < 70) || code == Errc::retry_from;
+  return (number >= 50 && number < 70) || code == Errc::retry_from || code == Errc::apply_halted;
 }
 
 bool is_reply(Errc code) { return code == Errc::ok || code == Errc::unknown_exam; }
