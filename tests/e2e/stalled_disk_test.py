@@ -56,7 +56,8 @@ class StalledDisk(demo.Case):
         reader.hears("attached", 30)
         found = nodes.ask("search", config=self.connect_first_to(stalled, demo.ASSISTANT))
         self.assertEqual(len(found["exams"]), 2)
-        self.assertIn(f"{stalled}: out of service: its disk has stalled", nodes.vigie("status", "--check", code=75))
+        self.assertIn(f"{stalled}: out of service: its disk has stalled",
+                      nodes.vigie("status", "--check", code=75))
         self.assertRegex(nodes.http(sites[1], "/metrics"), 'vigie_problem.*kind="disk_stalled"')
 
 
