@@ -53,9 +53,13 @@ TEST(Simulation, KnownSeedsOfEachProfileAreClean) {
 // its written order arrives after it has closed; all centres work alone when the faults end; the
 // reply to a key rotation is lost; a replayed message commits while its centre catches up.
 TEST(Simulation, TheCheckersAcceptRareCorrectRuns) {
+  Options catching_up = options_of("wan", 1230011561);
+  // Fault 0 makes the thin line relay between the other centres, which misses the limit
+  // (limits.md).
+  catching_up.without = {0};
   for (Options options : {options_of("overseas", 1227064322), options_of("chaos", 1227064709),
                           options_of("storage", 1227091973), options_of("chaos", 1227091884),
-                          options_of("chaos", 1229190024), options_of("wan", 1230011561)}) {
+                          options_of("chaos", 1229190024), catching_up}) {
     options.faults_for = 144 * minute / 60;
     expect_no_violation(options);
   }
