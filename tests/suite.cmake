@@ -101,7 +101,7 @@ vigie_program(vigie-scenarios tests/scenarios/runner DEPS tests/sim EXTERNAL CLI
 file(GLOB scenarios CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/tests/scenarios/*.txt")
 _vigie_add_test(scenarios scenario 120 NEEDS vigie-scenarios COMMAND vigie-scenarios ${scenarios})
 vigie_program(vigie-faulty-client tests/system/faulty_client DEPS nodes/client)
-vigie_program(vigie-reader-probe tests/e2e/reading DEPS nodes/client)
+vigie_program(vigie-reader-probe tests/support/reading DEPS nodes/client)
 vigie_program(vigie-hl7 tests/hl7 DEPS messages/hl7 EXTERNAL nlohmann_json::nlohmann_json)
 
 # Fuzz targets for every decoder and for apply() (tests/fuzz).

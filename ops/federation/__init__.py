@@ -1,5 +1,5 @@
 """A federation of real nodes on this machine: made by `vigie init`, started, asked, stopped. ops/story,
-tests/chaos and tests/e2e add what is theirs."""
+tests/chaos and tests/support add what is theirs."""
 import functools
 import json
 import os
@@ -10,11 +10,18 @@ import time
 import tomllib
 from collections.abc import Callable, Iterable
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
+
+from . import ports
+
+if TYPE_CHECKING:
+    from .board import BoardServer
 
 Value = TypeVar("Value")
 #: People of `vigie init`. The assistant may see every exam, unlike the administrator of client.toml.
 ASSISTANT, AUDITOR = 404, 408
+#: Exit codes for a journal that a test has damaged, or whose node was killed before it had written one.
+UNREADABLE_JOURNAL = (os.EX_DATAERR, os.EX_NOINPUT)
 #: Polling asks for the same port hundreds of times. Callers must not change the result.
 parse_once = functools.lru_cache(tomllib.loads)
 
@@ -82,9 +89,12 @@ class Federation:
     def __init__(self, folder: str, bin_dir: str, sites: Iterable[str]):
         self.folder, self.bin, self.sites = os.path.abspath(folder), bin_dir, tuple(sites)
         self.running: dict[str, subprocess.Popen[bytes]] = {}  # by site, or what else it is
+        self.variables: dict[str, str] = {}  # added to the environment of every program
+        self.first_port = 0
 
     def make(self, base_port: int, *words: str) -> None:
         """@param words More of `vigie init`; without --site: our sites, on loopback."""
+        self.first_port = base_port
         if "--site" not in words:
             words += tuple(word for site in self.sites for word in ("--site", site))
         self.vigie("init", self.folder, "--base-port", str(base_port), *words, config=None)
@@ -102,6 +112,11 @@ class Federation:
 
     def log_file(self, name: str) -> str:
         return self.path(name, "vigied.log") if name in self.sites else self.path(name + ".log")
+
+    def log(self, name: str) -> str:
+        """Empty before the first start."""
+        file = Path(self.log_file(name))
+        return file.read_text("utf-8", "replace") if file.exists() else ""
 
     def toml(self, *parts: str) -> dict[str, Any]:
         with open(self.path(*parts), "rb") as file:
@@ -139,7 +154,11 @@ class Federation:
         for site in self.sites:
             self.edit(os.path.join(site, "board.toml"), (r"(?m)^(key_file|other_boards) = .*\n", ""))
 
-    def person(self, number: int) -> str:
+    def people(self) -> list[int]:
+        """Those who have a client file."""
+        return sorted(int(file.name.partition("-")[0]) for file in Path(self.path("people")).glob("*.toml"))
+
+    def person(self, number: int | str) -> str:
         """That person's client file."""
         return str(next(Path(self.path("people")).glob(f"{number}-*.toml")))
 
@@ -163,11 +182,38 @@ class Federation:
     # --- its nodes --------------------------------------------------------------------------------
 
     def run(self, name: str, command: list[str]) -> None:
-        self.running[name] = launch(command, self.log_file(name), survives=self.survives)
+        self.running[name] = launch(command, self.log_file(name), self.variables, survives=self.survives)
 
     def spawn(self, name: str, settings: str = "") -> None:
         """A node; nobody waits for it. @param settings Without: those of the site `name`."""
         self.run(name, [self.program("vigied"), settings or self.settings(name)])
+
+    def start_board(self, site: str = "", people: Iterable[int | str] = (), options: Iterable[str] = (),
+                    settings: str = "board.toml", wait: bool = True) -> "BoardServer":
+        """Starts vigie-board as the process "board-SITE", or "NAME-SITE" for the settings NAME.toml.
+
+        @param site By default the first.
+        @param people They get a login link.
+        @param wait Until the board listens."""
+        from .board import BoardServer
+        server = BoardServer(self, site or self.sites[0], settings, people, options)
+        server.start(wait)
+        return server
+
+    def end(self) -> None:
+        """Kills every process, and replays the journals."""
+        kill(*self.running.values())
+        ports.release(self.first_port)
+        self.replay_journals()
+
+    def replay_journals(self) -> None:
+        """@raise Trouble The entries of a shared or local room break an invariant, or give another digest."""
+        folder = Path(self.folder)
+        for data in [*folder.glob("*/data"), *folder.glob("*/data.local/room")]:
+            ran = subprocess.run([self.program("vigie"), "journal", "replay", data], capture_output=True,
+                                 text=True, check=False)
+            if ran.returncode not in (os.EX_OK, *UNREADABLE_JOURNAL):
+                raise Trouble(f"the replay of {data} exited with {ran.returncode}: {ran.stdout}{ran.stderr}")
 
     def http(self, site: str, path: str) -> str:
         return fetch(socket.create_connection(("127.0.0.1", self.port(site, "http_listen")), 5), path)
@@ -189,7 +235,8 @@ class Federation:
         place = ["-C", self.path(config), "--patience", str(patience)] if config else []
         try:
             ran = subprocess.run([self.program("vigie"), *place, *words], capture_output=True,
-                                 stdin=subprocess.DEVNULL, text=True, timeout=60, check=False)
+                                 stdin=subprocess.DEVNULL, text=True, timeout=60, check=False,
+                                 env=os.environ | self.variables)
         except subprocess.TimeoutExpired as late:
             raise Trouble(str(late)) from None
         if code not in (None, ran.returncode):

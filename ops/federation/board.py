@@ -1,16 +1,19 @@
-"""A client of a centre's web board: its API with a cookie, and its events over a WebSocket."""
+"""A centre's web board: its process, its API with a cookie, and its events over a WebSocket."""
 import contextlib
 import http.cookiejar
 import json
+import os
+import re
 import subprocess
 import threading
 import time
 import urllib.error
 import urllib.parse
 import urllib.request
+from collections.abc import Iterable
 from typing import Any
 
-from . import wait_until
+from . import Federation, Trouble, kill, wait_until
 
 #: A test sets this to collect every reply and WebSocket message: method, target, status, content type, body.
 received: set[tuple[str, str, int, str, bytes]] | None = None
@@ -72,6 +75,53 @@ class Board:
         cookie = "; ".join(f"{c.name}={c.value}" for c in self.jar)
         return EventStream(self.address.replace("http", "ws", 1) + "/api/v1/events?role=" + role + query,
                            cookie, self.address)
+
+
+class BoardServer:
+    """A vigie-board process; see Federation.start_board(). VIGIE_BOARD names another program, such as one
+    with sanitizers, and VIGIE_PAGES a folder of pages to serve instead of the built-in ones."""
+
+    def __init__(self, nodes: Federation, site: str, settings: str, people: Iterable[int | str],
+                 options: Iterable[str]):
+        self.nodes, self.name = nodes, f"{settings.removesuffix('.toml')}-{site}"
+        self.people = [int(person) for person in people]
+        self.command = [os.environ.get("VIGIE_BOARD") or nodes.program("vigie-board"),
+                        nodes.path(site, settings), *options,
+                        *(word for person in self.people for word in ("--enter", nodes.person(person)))]
+        if os.environ.get("VIGIE_PAGES") and "--pages" not in self.command:
+            self.command += ["--pages", os.environ["VIGIE_PAGES"]]
+        values = nodes.toml(site, settings)
+        self.address = f"{'https' if 'certificate' in values else 'http'}://{values['listen']}"
+        self.port = int(self.address.rpartition(":")[2])
+        self.log_start = 0
+
+    def start(self, wait: bool = True) -> None:
+        """Also after kill(), with new login links."""
+        self.log_start = len(self.nodes.log(self.name))
+        self.nodes.run(self.name, self.command)
+        if wait:
+            self.wait()
+
+    def wait(self) -> None:
+        def has_started() -> bool:
+            if (code := self.nodes.running[self.name].poll()) is not None:
+                raise Trouble(f"{self.name} exited with {code}: {self.log()}")
+            return "board_started" in self.log()
+        wait_until(f"{self.name} to start", has_started, 120, self.nodes.log_file(self.name))
+
+    def kill(self) -> None:
+        kill(self.nodes.running.pop(self.name))
+
+    def log(self) -> str:
+        """Since the last start."""
+        return self.nodes.log(self.name)[self.log_start:]
+
+    def link(self, person: int | str) -> str:
+        """It logs a browser in as that person."""
+        return str(re.findall(r"(?m)^enter (\S+) ", self.log())[self.people.index(int(person))])
+
+    def log_in(self, person: int | str, language: str = "en") -> Board:
+        return Board(self.address, language).enter(self.link(person))
 
 
 class EventStream:

@@ -137,5 +137,7 @@ class Cuttable(Federation):
         return dict(json.loads(ran.stdout))
 
     def end(self) -> None:
-        kill(*self.running.values())
-        self.network.close()
+        try:
+            super().end()
+        finally:
+            self.network.close()

@@ -18,7 +18,7 @@ class Desk:
         self.process = subprocess.Popen(
             [nodes.program("vigie"), "-C", nodes.path("client.toml"), "--json", *words],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=self.copy if log else None,
-            encoding="utf-8", start_new_session=True)
+            encoding="utf-8", start_new_session=True, env=os.environ | nodes.variables)
         self.thread = threading.Thread(target=self.listen, daemon=True)
         self.thread.start()
 

@@ -1,10 +1,10 @@
 """Ports for a federation on this machine. Stories and tests play side by side: whoever takes a range
-says so first, and keeps it until its process ends."""
+says so first, and keeps it until release() or the end of its process."""
 import random
 import socket
 
 FIRST, LAST = 7400, 32000  # below what Linux gives to outgoing connections
-reserved: list[socket.socket] = []
+reserved: dict[int, list[socket.socket]] = {}  # by the first port of the range
 
 
 def is_free(port: int) -> bool:
@@ -29,8 +29,13 @@ def take(base: int, end: int) -> bool:
             for mark in marks:
                 mark.close()
             return False
-    reserved.extend(marks)
+    reserved[base] = marks
     return True
+
+
+def release(base: int) -> None:
+    for mark in reserved.pop(base, []):
+        mark.close()
 
 
 def free_base(sites: int) -> int:

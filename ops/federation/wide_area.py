@@ -60,6 +60,8 @@ class Endpoint(asyncio.Protocol):
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self.transport = cast(asyncio.Transport, transport)
+        if self.network.is_refusing:
+            self.connection.close()
 
     def data_received(self, data: bytes) -> None:
         if self.connection.is_blocked:
@@ -94,6 +96,9 @@ class Endpoint(asyncio.Protocol):
         self.network.loop.call_at(self.last_arrival, self.arrive)
 
     def arrive(self) -> None:
+        if self.network.held is not None:
+            self.network.held.append(self)
+            return
         data, sink = self.in_flight.popleft(), self.opposite.transport
         if self.connection.is_blocked or not sink or sink.is_closing():
             return
@@ -146,6 +151,8 @@ class WideArea:
         self.round_trip = round_trip
         self.connections: set[Connection] = set()
         self.blocked: set[tuple[str, str]] = set()
+        self.is_refusing = False
+        self.held: list[Endpoint] | None = None  # during hold(): the arrivals that wait, in order
         self.carried: collections.Counter[str] = collections.Counter()  # bytes delivered to each centre
         self._servers: list[asyncio.Server] = []
         self._slow_site, self._slow_round_trip = "", 0.0
@@ -168,9 +175,26 @@ class WideArea:
                 connection.is_blocked |= connection.pair == (caller, callee)
         self._run(block)
 
+    def refuse(self) -> None:
+        """Closes every connection, and each new one."""
+        def refuse() -> None:
+            self.is_refusing = True
+            for connection in list(self.connections):
+                connection.close()
+        self._run(refuse)
+
+    def hold(self) -> None:
+        """Delivers nothing, and loses nothing."""
+        def hold() -> None:
+            self.held = self.held or []
+        self._run(hold)
+
     def heal(self) -> None:
-        """Ends all blocks. A connection that lost data is reset."""
+        """Ends block(), refuse() and hold(). A connection that lost data is reset."""
         def heal() -> None:
+            late, self.held, self.is_refusing = self.held or [], None, False
+            for endpoint in late:
+                endpoint.arrive()
             self.blocked.clear()
             for connection in [c for c in self.connections if c.is_blocked]:
                 connection.close()

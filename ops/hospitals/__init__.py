@@ -5,6 +5,7 @@
     stories              the true story of each patient and exam
     segments, traffic    the HL7 messages that an ordinary story causes
     dangers              messages that report a dangerous change
+    messages             minimal messages, for tests that choose each field
     mllp                 their transport
 
 Patients and doctors are fictitious. The clinical texts are model-written, and are no medical reference.

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from . import hazards
+from .messages import segment
 from .stories import SIDES, Story
 from .styles import Style, System
 
@@ -13,10 +14,6 @@ SNOMED_SIDES = {"left": "7771000^gauche^SCT", "right": "24028007^droit^SCT"}
 NATIONAL_ACTS = {"CA": "ANNULATION_DEMANDE", "SR": "COMPLEMENT_POST_ACTE"}
 EMERGENCY, IMAGING, WARD = "2010^BOX4", "3300^SCAN", "2040^112^P"
 ADMISSION_MINUTE = -35
-
-
-def segment(name: str, fields: dict[int, str]) -> str:
-    return "|".join([name, *(fields.get(number, "") for number in range(1, max(fields) + 1))]).rstrip("|")
 
 
 def capitals(text: str) -> str:

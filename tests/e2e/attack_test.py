@@ -14,7 +14,7 @@ import time
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-from submit_test import order  # noqa: E402
+from support.old_order import order  # noqa: E402
 
 ATTACKERS = 100
 GROWTH_MAX = 32 << 20

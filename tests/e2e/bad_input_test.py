@@ -9,7 +9,7 @@ import sys
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-from submit_test import framed, order  # noqa: E402
+from support.old_order import framed, order  # noqa: E402
 
 
 class StartedWrongly(demo.Case):

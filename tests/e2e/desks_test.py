@@ -9,7 +9,7 @@ from unittest import mock
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-import typing_test  # noqa: E402
+from support.terminal import Screen  # noqa: E402
 
 
 class Desks(demo.Case):
@@ -146,7 +146,6 @@ class Desks(demo.Case):
         hospital.type(f"annuler {exam} essai")
         hospital.hears("heard", exam=exam, event="ExamCancelled")
 
-    @demo.variant_of("Urgency.AHospitalThatAsksForMoreThanItMayIsToldSoAndTheRegulatorsAre")
     def test_1d_a_wish_for_a_p0_and_the_end_of_a_request_reach_the_regulators(self):
         demo.wait_until("rules by which they do",
                         lambda: (self.nodes.status() or {"sites": [{"level": 0}]})["sites"][0]["level"] >= 5)
@@ -211,7 +210,6 @@ class Desks(demo.Case):
         demo.wait_until(f"{exam} to be offered {times} times", lambda: sum(
             row["op"] == "offered" and row["exam"] == exam for row in reader.said) == times)
 
-    @demo.variant_of("Acquisition.ImagesBeforeTheProtocolMakeTheExamReadyWithIt")
     def test_2a_what_has_its_images_already_is_not_to_be_done(self):
         technologist = self.open("acquire", "--person", self.technologist())
         done, to_do = self.submit("D2A", "--images-complete", "--images", "9"), self.submit("D2B")
@@ -301,7 +299,6 @@ class Desks(demo.Case):
         reader.hears("signed", exam=exam, code="ok")
         self.assertIn("  | tête et thorax normaux", self.look("exam", exam))
 
-    @demo.variant_of("Queries.WhyTellsOfAnExamThatWaitsWhatKeepsEachReaderFromIt")
     def test_4_why_nobody_reads_it_is_told(self):
         exam = self.ready("D4")
         self.assertRegex(self.look("why", exam), rf"{exam} has been waiting since .*no reader has a session open")
@@ -345,7 +342,7 @@ class Desks(demo.Case):
         file = next(name for name in os.listdir(self.nodes.path("people"))
                     if name.startswith(person + "-"))
         with mock.patch.object(typing_test, "PERSON", file.removesuffix(".toml")):
-            screen = typing_test.Screen(self.nodes, verb)
+            screen = Screen(self.nodes, verb)
         self.addCleanup(screen.end)
         self.addCleanup(demo.stop, screen.process)  # unlike a kill, this closes its session
         screen.sees("session ouverte")
@@ -378,7 +375,6 @@ class Desks(demo.Case):
         regulator.sees(f"{exam} : AVC-TDM v3, p0 (protocole vital, toujours p0)")
 
     # domain F9
-    @demo.variant_of("Admitted.AWithdrawnReportHasAReadingOrATaskUntilAWholeTextReplacesIt")
     def test_9a_what_is_added_to_a_withdrawn_report_becomes_the_next_one(self):
         exam = self.ready("D9C")
         reader = self.screen("101", "read")

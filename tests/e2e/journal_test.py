@@ -44,7 +44,7 @@ class Journal(demo.Case):
                     self.assertIn(b"MSA|AA|", answer)
 
     def verify(self, folder, code):
-        ran = subprocess.run([os.path.join(demo.BIN, "vigie"), "journal", "verify", "--json", folder],
+        ran = subprocess.run([os.path.join(demo.bin_dir(), "vigie"), "journal", "verify", "--json", folder],
                              capture_output=True, text=True, timeout=60, check=False)
         self.assertEqual(ran.returncode, code, ran.stdout + ran.stderr)
         told = json.loads(ran.stdout.splitlines()[0])
@@ -100,7 +100,7 @@ class Journal(demo.Case):
                 whole = file.read()
             with open(table, "wb") as file:
                 file.write(whole[:60] + bytes([whole[60] ^ 1]) + whole[61:])
-            ran = subprocess.run([os.path.join(demo.BIN, "vigie"), "journal", "verify", copy],
+            ran = subprocess.run([os.path.join(demo.bin_dir(), "vigie"), "journal", "verify", copy],
                                  capture_output=True, text=True, timeout=60, check=False)
             refused += ran.returncode == 65
             self.assertIn(os.path.basename(table), ran.stdout + ran.stderr)

@@ -87,7 +87,6 @@ class Roster(RosterCase):
         self.start_federation(self.addCleanup)
 
     # domain O21
-    @demo.variant_of("Roster.WhoDoesNotComeIsToldOfOnce")
     def test_1_who_does_not_come_is_seen_by_the_duty_head(self):
         head = self.desk(self.nodes, "duty")
         reader = self.desk(self.nodes, "read", "--person", "101")
@@ -108,7 +107,6 @@ class Roster(RosterCase):
         self.assertIn("only readers on it are offered exams", table)
 
     # domain O21
-    @demo.variant_of("Roster.WhoIsCalledInReadsAtOnce")
     def test_2_who_is_not_on_the_roster_gets_nothing_until_he_is_called_in(self):
         reader = self.desk(self.nodes, "read", "--person", "104")
         reader.hears("attached")
@@ -156,7 +154,6 @@ class Roster(RosterCase):
         demo.wait_until("it to be delivered", lambda: self.reports("G7") == 2)
 
     # domain R10
-    @demo.variant_of("Queries.SupportSeesIncidentsAndNoClinicalText")
     def test_7_support_sees_incidents_and_steers_nothing(self):
         support = ("incidents", "--person", "402")
         self.nodes.vigie("lead", "--say", "centre bordeaux 1 degrade inondation")

@@ -3,9 +3,12 @@ import json
 import pathlib
 import shlex
 
-import demo
 import hl7_sender
 from federation.board import Board, Refused
+from federation import ASSISTANT
+from federation import Trouble
+from federation import wait_until
+from support.nodes import Nodes
 
 SITE, PATIENT = "lyon", "TEMOIN"
 ADMINISTRATOR, OTHER_READER = "client.toml", 109
@@ -16,14 +19,14 @@ PRIVACY_RULES = "[rules]\nneed_to_know = true\nkeep_closed = 90\n"
 
 def require(is_true: object, otherwise: str) -> None:
     if not is_true:
-        raise demo.Trouble(otherwise)
+        raise Trouble(otherwise)
 
 
 class ReleasedData:
     """A closed exam, a backup, and a board account with a draft. Each method runs the programs in
     `nodes.bin`, so create it while those are the older ones."""
 
-    def __init__(self, nodes: demo.Nodes) -> None:
+    def __init__(self, nodes: Nodes) -> None:
         self.nodes = nodes
         #: Releases from level 9 on start with the privacy rules, and refuse weak passwords.
         self.was_private = self.has_need_to_know()
@@ -32,7 +35,7 @@ class ReleasedData:
         number, sender = hl7_sender.new_number(), hl7_sender.Sender(nodes, SITE)
         (self.exam,) = sender.send(PATIENT, hl7_sender.order(number))
         sender.send(PATIENT, hl7_sender.cancellation(number))
-        demo.wait_until("an exam to be archived", lambda: not nodes.ask("exams")["exams"], 60, every=0.5)
+        wait_until("an exam to be archived", lambda: not nodes.ask("exams")["exams"], 60, every=0.5)
         nodes.vigie("key", "new", nodes.path("safe.key"), config=None)
         nodes.vigie("backup", nodes.path(SITE), nodes.path("old.backup"), "--to", nodes.path("safe.key"),
                     config=None)
@@ -52,7 +55,7 @@ class ReleasedData:
                 return bool(board.opener.open(board.address, timeout=10).read())
             except OSError:
                 return False
-        demo.wait_until("the board", answers, 60, nodes.log_file("board"))
+        wait_until("the board", answers, 60, nodes.log_file("board"))
         return board
 
     def log_in(self, board: Board) -> Board:
@@ -63,7 +66,7 @@ class ReleasedData:
                 require(refused.status == 503 or refused.code == "unconfirmed", f"login: {refused}")
                 return None
             return board
-        return demo.wait_until("a login", logged_in, 60, every=0.5)
+        return wait_until("a login", logged_in, 60, every=0.5)
 
     def restore(self, folder: str) -> int:
         """@return The log index of the restored backup."""
@@ -117,5 +120,5 @@ class ReleasedData:
     def check_privacy(self) -> None:
         for config in (ADMINISTRATOR, self.nodes.person(OTHER_READER)):
             require(not self.sees_patient(config), f"{config} sees the patient despite need_to_know")
-        require(self.sees_patient(self.nodes.person(demo.ASSISTANT)),
+        require(self.sees_patient(self.nodes.person(ASSISTANT)),
                 "an exam within the retention period is gone")

@@ -2,20 +2,24 @@
 import contextlib
 import socket
 
-import demo
-from hl7_results_test import FEED, TIMEOUT, Hospital, order
+from support.hl7.reports import FEED, TIMEOUT, Hospital, order
 from hospitals import mllp
 from story.hl7_text import Ack
+from federation import Trouble
+from federation import kill
+from federation import wait_until
+from federation.desk import Desk
+from support.nodes import Nodes
 
 
-def check(nodes: demo.Nodes, new: str) -> None:
-    """@param nodes Three centres of the older release, not yet started. @raise demo.Trouble"""
+def check(nodes: Nodes, new: str) -> None:
+    """@param nodes Three centres of the older release, not yet started. @raise Trouble"""
     def upgrade(site: str) -> None:
         nodes.stop(site)
         nodes.start(site)
 
     def has_protocol(text: str) -> None:
-        demo.wait_until(f"the protocol ({text})", lambda: text in str(hospital.about("U1")[-1]), TIMEOUT)
+        wait_until(f"the protocol ({text})", lambda: text in str(hospital.about("U1")[-1]), TIMEOUT)
 
     hospital = Hospital()
     results = f'results = "mllp://127.0.0.1:{hospital.socket.getsockname()[1]}"'
@@ -34,9 +38,9 @@ def check(nodes: demo.Nodes, new: str) -> None:
         has_protocol("ORC|OK")
         upgrade("lyon")
         upgrade("bordeaux")
-        demo.wait_until("the protocol's row", lambda: nodes.ask("exam", exam)["deliveries"], TIMEOUT)
-        demo.kill(nodes.running.pop("marseille"))
-        regulator = demo.Desk(nodes, "regulate")
+        wait_until("the protocol's row", lambda: nodes.ask("exam", exam)["deliveries"], TIMEOUT)
+        kill(nodes.running.pop("marseille"))
+        regulator = Desk(nodes, "regulate")
         cleanup.callback(regulator.end)
         regulator.type(f"reviser {exam} COLIQUE-TDM v1 : sans injection")
         has_protocol("COLIQUE")

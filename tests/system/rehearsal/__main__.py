@@ -9,7 +9,7 @@ import time
 import unittest
 from collections.abc import Callable
 
-from balancer_test import Balancer, tls_options
+from support.balancer import Balancer, tls_options
 from federation import Trouble, wait_until
 from monitored import SITES
 from network import NotPermitted

@@ -6,11 +6,11 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-import board_failover_test as screens
-from failover_rig import Tab
+from support.board import failover_users as screens
+from support.board.failover_rig import Tab
 from federation.board import Refused
 from federation.browser import Browser
-from pacs_rig import NUMBERS
+from support.pacs.rig import NUMBERS
 from selenium.common.exceptions import ElementClickInterceptedException, StaleElementReferenceException
 
 from .installation import failover_order

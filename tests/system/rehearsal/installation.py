@@ -10,8 +10,8 @@ import urllib.request
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from authority import Authority
-from failover_rig import PASSWORD, TIMEOUT
+from support.authority import Authority
+from support.board.failover_rig import PASSWORD, TIMEOUT
 from federation import ASSISTANT, Trouble, gateway, stop, wait_until
 from federation.board import Board
 from federation.cut import Cuttable
@@ -19,7 +19,7 @@ from federation.orthanc import Orthanc
 from installer import settings, system
 from installer.inventory import Centre, Inventory
 from monitored import SITES, Monitored
-from pacs_rig import NUMBERS
+from support.pacs.rig import NUMBERS
 
 #: By home centre.
 HOSPITALS = {"lyon": "ch-vienne", "bordeaux": "ch-dax", "marseille": "ch-gap"}

@@ -6,11 +6,11 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 import vigie
-from balancer_test import Balancer
+from support.balancer import Balancer
 from federation import Trouble
 from federation.phantom import Study
-from pacs_rig import order_message
-from pacs_test import new_study, write_headers
+from support.pacs.rig import order_message
+from support.pacs.studies import new_study, write_headers
 
 from .installation import HOSPITALS, Installation, failover_order
 

@@ -1,0 +1,1 @@
+"""Federations with boards, and people at their browsers."""

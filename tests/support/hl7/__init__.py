@@ -1,0 +1,1 @@
+"""Hospitals' HL7 traffic, and the federations that receive it."""

@@ -1,0 +1,1 @@
+"""PACS servers, their studies, and federations with a gateway."""

@@ -1,0 +1,72 @@
+"""TODO"""
+import contextlib
+import os
+import pty
+import re
+import subprocess
+import termios
+import threading
+
+from federation import wait_until
+from support.nodes import Nodes
+
+PERSON = "105-lecteur-abdomen-bordeaux"
+
+
+class Screen:
+    """`vigie WORDS` in a terminal of its own, with somebody typing."""
+
+    def __init__(self, nodes: Nodes, *words: str, person: str = "") -> None:
+        self.keyboard, self.terminal = pty.openpty()
+        self.modes = termios.tcgetattr(self.terminal)
+        self.shown = ""
+        self.process = subprocess.Popen(
+            [nodes.program("vigie"), "-C", nodes.path("people", (person or PERSON) + ".toml"), *words],
+            stdin=self.terminal, stdout=self.terminal,
+            start_new_session=True,
+            env={**os.environ, "TERM": "xterm", "XDG_STATE_HOME": nodes.path("state")})
+        threading.Thread(target=self.read_output, daemon=True).start()
+
+    def read_output(self) -> None:
+        """What is printed, without what steers the terminal."""
+        seen = b""
+        with contextlib.suppress(OSError):
+            while more := os.read(self.keyboard, 65536):
+                seen += more
+                text = seen.decode(errors="replace")
+                self.shown = re.sub(r"\x1b(\[[0-9;?]*[A-Za-z]|[()][A-Z0-9]|[=>])", "", text).replace("\r", "")
+
+    def hang_up(self, last: str) -> None:
+        """The terminal goes away once `last` is typed; its echo is the last that look() waits for."""
+        gone, self.keyboard = self.keyboard, os.open(os.devnull, os.O_RDWR)
+        os.write(gone, last.encode())
+        os.close(gone)
+        self.process.wait(20)
+
+    def type(self, keys: str) -> None:
+        left = keys.encode()
+        while left:
+            left = left[os.write(self.keyboard, left):]
+
+    def write_line(self, line: str) -> None:
+        """Of a text. Keys that come before the desk has taken its end would be a paste."""
+        before = len(self.shown)
+        self.type(line + "\r")
+        self.sees("termine | ", self.sees(line, before))
+
+    def paste(self, text: str) -> None:
+        threading.Thread(target=self.type, args=(f"\x1b[200~{text}\x1b[201~",), daemon=True).start()
+
+    def sees(self, part: str, after: int = 0) -> int:
+        """@return where it ends"""
+        try:
+            wait_until(part, lambda: part in self.shown[after:])
+        except RuntimeError as error:
+            raise AssertionError(f"{error} in {self.shown[after:][-800:]}") from error
+        return self.shown.index(part, after) + len(part)
+
+    def end(self) -> None:
+        self.process.kill()
+        self.process.wait(20)
+        os.close(self.terminal)
+        os.close(self.keyboard)

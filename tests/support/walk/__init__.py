@@ -1,0 +1,1 @@
+"""The random walk through the board (ops/check walk)."""
