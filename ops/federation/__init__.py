@@ -116,7 +116,7 @@ class Federation:
     def log(self, name: str) -> str:
         """Empty before the first start."""
         file = Path(self.log_file(name))
-        return file.read_text("utf-8", "replace") if file.exists() else ""
+        return file.read_text("utf-8", "replace") if file.is_file() else ""
 
     def toml(self, *parts: str) -> dict[str, Any]:
         with open(self.path(*parts), "rb") as file:

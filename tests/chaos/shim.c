@@ -25,6 +25,7 @@ struct control {
   volatile int64_t sync_errno;  /* each sync fails with it */
   volatile int64_t write_errno; /* each write to a file fails with it */
   int64_t delayed, failed, moved; /* how often something was done */
+  volatile int64_t skipped_ms;    /* added to the wall clock and to federation time */
 };
 
 static struct control none;
@@ -92,10 +93,13 @@ ssize_t pwrite(int fd, const void* bytes, size_t size, off_t at) {
   return pwrite64(fd, bytes, size, at);
 }
 
+/* For read_clocks() in actors/host. */
+int64_t vigie_test_skipped_ms(void) { return control->skipped_ms; }
+
 int clock_gettime(clockid_t clock, struct timespec* now) {
   REAL(clock_gettime);
   const int done = real(clock, now);
-  const int64_t offset = control->wall_offset_ms;
+  const int64_t offset = control->wall_offset_ms + control->skipped_ms;
   if (done != 0 || offset == 0 || (clock != CLOCK_REALTIME && clock != CLOCK_REALTIME_COARSE)) {
     return done;
   }

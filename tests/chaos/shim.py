@@ -7,7 +7,8 @@ import struct
 import subprocess
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-FIELDS = ("sync_delay_ms", "wall_offset_ms", "sync_errno", "write_errno", "delayed", "failed", "moved")
+FIELDS = ("sync_delay_ms", "wall_offset_ms", "sync_errno", "write_errno", "delayed", "failed", "moved",
+          "skipped_ms")
 EIO, ENOSPC = errno.EIO, errno.ENOSPC
 
 
@@ -34,7 +35,8 @@ class Levers:
             self.map = mmap.mmap(file.fileno(), size)
 
     def environment(self) -> dict[str, str]:
-        return {"LD_PRELOAD": self.library, "VIGIE_CHAOS_CONTROL": self.control}
+        preloaded = f"{self.library} {os.environ.get('LD_PRELOAD', '')}".strip()  # such as libfaketime
+        return {"LD_PRELOAD": preloaded, "VIGIE_CHAOS_CONTROL": self.control}
 
     def set(self, field: str, value: int) -> None:
         struct.pack_into("q", self.map, 8 * FIELDS.index(field), value)

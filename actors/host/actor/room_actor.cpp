@@ -1,5 +1,7 @@
 #include "actors/host/actor/room_actor.hpp"
 
+#include <dlfcn.h>
+
 #include <algorithm>
 #include <caf/actor_system.hpp>
 #include <caf/allowed_unsafe_message_type.hpp>
@@ -245,6 +247,13 @@ RoomInterface::behavior_type room_behavior(RoomActor* self,
   };
 }
 
+/// Only the library that tests preload (tests/chaos/shim.c) defines this function.
+Millis skipped_time() {
+  static const auto skipped_ms =
+      reinterpret_cast<std::int64_t (*)()>(dlsym(RTLD_DEFAULT, "vigie_test_skipped_ms"));
+  return Millis{skipped_ms ? skipped_ms() : 0};
+}
+
 }  // namespace
 
 Now read_clocks() {
@@ -255,7 +264,7 @@ Now read_clocks() {
   const auto ms = [](const timespec& t) {
     return static_cast<std::int64_t>(t.tv_sec) * 1000 + t.tv_nsec / 1'000'000;
   };
-  return {{ms(boot)}, {ms(utc)}};
+  return {{ms(boot)}, {ms(utc)}, skipped_time()};
 }
 
 struct RoomHandle::Implementation {

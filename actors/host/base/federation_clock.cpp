@@ -35,18 +35,21 @@ std::optional<ClockMark> ClockMark::parse(std::string_view text) {
 
 FederationClock::FederationClock(std::string machine_boot, std::string_view text, FedTime newest,
                                  Now now)
-    : machine_boot_(std::move(machine_boot)), newest_(newest), base_(newest), since_(now.boot) {
+    : machine_boot_(std::move(machine_boot)),
+      newest_(newest),
+      base_(newest),
+      since_(now.elapsed()) {
   if (!newest_) return;
   const auto mark = ClockMark::parse(text);
   const bool ran_on = mark && !machine_boot_.empty() && mark->machine_boot == machine_boot_ &&
-                      mark->boot <= now.boot;
+                      mark->boot <= now.elapsed();
   if (!ran_on) return;
-  set(mark->at + (now.boot - mark->boot), now);
+  set(mark->at + (now.elapsed() - mark->boot), now);
   alone_since_ = mark->alone_since;
 }
 
 FedTime FederationClock::counted(Now now) const {
-  return base_ ? base_ + (now.boot - since_) : FedTime{now.utc.value};
+  return base_ ? base_ + (now.elapsed() - since_) : FedTime{now.utc.value};
 }
 
 FedTime FederationClock::at(Now now) const {
@@ -64,7 +67,7 @@ void FederationClock::guess(FedTime wall, Now now) {
 
 void FederationClock::set(FedTime time, Now now) {
   base_ = std::max(newest_, time);
-  since_ = now.boot;
+  since_ = now.elapsed();
   trust_log();
 }
 
@@ -83,7 +86,7 @@ void FederationClock::heard(FedTime stamp, Now now) {
   newest_ = stamp;
   if (!is_guess_ && stamp < counted(now)) return;  // a node that catches up hears old stamps
   base_ = stamp;
-  since_ = now.boot;
+  since_ = now.elapsed();
   guessed_downtime_ = {};
 }
 
@@ -97,8 +100,8 @@ ClockStep FederationClock::step_to(FedTime shared, Now now) const {
 
 std::string FederationClock::mark(Now now) {
   constexpr Millis interval = 1_s;
-  if (is_guess_ || (marked_ && now.boot - marked_ < interval)) return {};
-  marked_ = now.boot;
+  if (is_guess_ || (marked_ && now.elapsed() - marked_ < interval)) return {};
+  marked_ = now.elapsed();
   return ClockMark{machine_boot_, since_, base_, alone_since_}.text();
 }
 

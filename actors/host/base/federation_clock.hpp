@@ -15,6 +15,12 @@ namespace vigie::actors {
 struct Now {
   BootTime boot;
   UtcTime utc;
+  /// Time that a test has skipped (tests/support/clock.py); otherwise 0. It counts for deadlines,
+  /// and not for leases or elections, as if every connection had stayed up meanwhile.
+  Millis skipped = {};
+
+  /// What federation time is counted by.
+  BootTime elapsed() const { return boot + skipped; }
 };
 
 /// Two times that differ by no more than this agree.

@@ -357,6 +357,7 @@ void Peers::take_status(Now now, PeerView& peer, codec::SiteStatus status) {
   if (status.utc) peer.clock_ahead = status.utc - now.utc;
   peer.status = std::move(status);
   peer.status_at = now.boot;
+  peer.status_elapsed = now.elapsed();
 }
 
 void Peers::send_status(Now now, const codec::SiteStatus& status) {

@@ -17,7 +17,8 @@ struct PeerView {
   BootTime last_contact;
   std::optional<codec::SiteStatus> status;
   BootTime status_at;
-  Millis clock_ahead;  ///< its wall clock before ours, when it last told
+  BootTime status_elapsed;  ///< Now::elapsed() at status_at
+  Millis clock_ahead;       ///< its wall clock before ours, when it last told
   NodeMode mode = NodeMode::starting;
   Level level = level_max;
   BootTime level_received_at;  ///< 0: not since this process began, and its level is a guess

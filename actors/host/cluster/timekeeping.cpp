@@ -37,7 +37,7 @@ ClockReadings Timekeeping::readings(Now now) const {
   for (const auto& [site, peer] : peers_.all()) {
     const Member* member = replica::find_member(replica_.members(), site);
     if (!member || !member->voter || !has_recent_status(peer, now) || !peer.status->utc) continue;
-    clocks.times.push_back(peer.status->utc + (now.boot - peer.status_at));
+    clocks.times.push_back(peer.status->utc + (now.elapsed() - peer.status_elapsed));
   }
   std::ranges::sort(clocks.times);
   return clocks;
@@ -46,7 +46,7 @@ ClockReadings Timekeeping::readings(Now now) const {
 /// 0 unless the peer knows the time.
 FedTime Timekeeping::counted_by(const PeerView& peer, Now now) const {
   if (!has_recent_status(peer, now) || !peer.status->counted) return {};
-  return peer.status->counted + (now.boot - peer.status_at);
+  return peer.status->counted + (now.elapsed() - peer.status_elapsed);
 }
 
 /// In doubt, the earliest time that can be right: a later one would fire deadlines and expire keys.
