@@ -19,6 +19,10 @@ constexpr std::uint32_t added_reader = 700;         // + 10 x site + number
 constexpr std::uint32_t added_technologist = 900;   // + site
 constexpr std::uint32_t gateway_person = 2000;      // + hospital
 
+constexpr Millis one_day = 24_h;
+constexpr Millis one_year = one_day * 365;
+constexpr std::size_t roster_nights = 7;
+
 std::string free_code(const Directory& directory, const std::string& name) {
   static const std::map<std::string, std::string> known = {
       {"lyon", "LYS"},   {"bordeaux", "BDX"}, {"marseille", "MRS"}, {"toulouse", "TLS"},
@@ -198,6 +202,37 @@ class DirectoryAdapter {
 
 void adapt_directory(Directory& directory, const DemoWish& wish) {
   DirectoryAdapter(directory, wish).adapt();
+}
+
+void renew_qualifications(Directory& directory, UtcTime now) {
+  const UtcTime today = now - Millis{now.value % one_day.value};
+  for (Person& person : directory.people) {
+    for (Qualification& qualification : person.qualifications) {
+      qualification.from = today - one_year;
+      qualification.until = today + one_year * 3;
+    }
+  }
+}
+
+std::string sample_roster(const Directory& directory, UtcTime now) {
+  // Excel needs the byte order mark to read UTF-8.
+  std::string text = "\uFEFFDate;Début;Fin;Nom;RPPS;Centre\n";
+  for (const Site& site : directory.sites) {
+    std::vector<const Person*> readers;
+    for (const Person& person : directory.people) {
+      const bool reads_here = person.site == site.id && person.roles.contains(Role::reader);
+      if (reads_here && person.id.value < first_load_reader) readers.push_back(&person);
+    }
+    if (readers.empty()) continue;
+    UtcTime date = now;
+    for (std::size_t night = 0; night < roster_nights; ++night) {
+      const Person& reader = *readers[night % readers.size()];
+      date = date + one_day;
+      text += settings::date_text(date) + ";18:00;08:00;" + reader.name + ';' + reader.rpps + ';' +
+              site.name + '\n';
+    }
+  }
+  return text;
 }
 
 }  // namespace vigie::cli

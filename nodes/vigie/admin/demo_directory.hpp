@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 
 #include "messages/types/directory.hpp"
 #include "nodes/vigie/admin/demonstration.hpp"
@@ -14,5 +15,13 @@ inline constexpr std::uint32_t first_load_reader = 10'000;
 /// The sample's centres become those of `wish`: by name where the names match, otherwise in turn.
 /// Each centre after the third gets a hospital and readers of its own. Adds no keys.
 void adapt_directory(Directory& directory, const DemoWish& wish);
+
+/// Makes every qualification run from a year before `now` to three years after it, so that the
+/// demonstration has regulators whenever it is created.
+void renew_qualifications(Directory& directory, UtcTime now);
+
+/// A CSV file for `vigie roster import`: the seven nights from tomorrow on, which the readers of
+/// each centre take in turn.
+std::string sample_roster(const Directory& directory, UtcTime now);
 
 }  // namespace vigie::cli

@@ -11,6 +11,7 @@
 #include "nodes/link/curve.hpp"
 #include "nodes/vigie/admin/demo_directory.hpp"
 #include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 #include "storage/files/files.hpp"
 
@@ -34,7 +35,7 @@ class Demonstration {
     for (const auto step :
          {&Demonstration::check, &Demonstration::read_sample, &Demonstration::adapt_sample,
           &Demonstration::draw_keys, &Demonstration::write_sites, &Demonstration::write_clients,
-          &Demonstration::write_boards}) {
+          &Demonstration::write_boards, &Demonstration::write_roster}) {
       if (const auto done = (this->*step)(); !done) return done.error();
     }
     return made_;
@@ -48,6 +49,7 @@ class Demonstration {
   Result<void> write_sites();
   Result<void> write_clients();
   Result<void> write_boards();
+  Result<void> write_roster();
 
   settings::Endpoint door(std::size_t site, int plus) const;
   std::string host_to_bind(std::size_t site) const;
@@ -110,6 +112,7 @@ Result<void> Demonstration::read_sample() {
 
 Result<void> Demonstration::adapt_sample() {
   adapt_directory(directory_, wish_);
+  renew_qualifications(directory_, utc_now());
   directory_.rules.second_factor = wish_.second_factor;
   return {};
 }
@@ -264,6 +267,10 @@ Result<void> Demonstration::write_boards() {
     if (const auto done = write_file(file, settings::write_board(board)); !done) return done;
   }
   return {};
+}
+
+Result<void> Demonstration::write_roster() {
+  return write_file(wish_.folder / "roster.csv", sample_roster(directory_, utc_now()));
 }
 
 Result<void> Demonstration::write_clients() {

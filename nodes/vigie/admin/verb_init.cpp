@@ -130,8 +130,8 @@ void add_init(CLI::App& app, Globals& globals, int& code) {
   auto* verb = app.add_subcommand(
       "init",
       "create a demonstration federation in a folder\nWrites DIR/directory.toml, "
-      "DIR/SITE/site.toml, DIR/client.toml and DIR/people/*.toml with all keys, and prints the "
-      "next "
+      "DIR/SITE/site.toml, DIR/client.toml and DIR/people/*.toml with all keys, and "
+      "DIR/roster.csv, a roster of the coming week that can be imported. Prints the next "
       "steps. Nine centres, one of them overseas:\nvigie init DIR --site "
       "lyon,bordeaux,marseille,rennes,dijon,clermont,saint-etienne --learner brest --overseas "
       "reunion");
