@@ -1,6 +1,8 @@
-"""A test's certificate authority, which browsers and this process trust."""
+"""A test's certificate authority, which browsers and this process can trust."""
 import os
 import subprocess
+from contextlib import AbstractContextManager
+from unittest import mock
 
 NEW_CERTIFICATE = ("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
                    "-noenc")
@@ -15,7 +17,10 @@ class Authority:
         self.certificate, self.key = f"{folder}/ca.pem", f"{folder}/ca.key"
         run(*NEW_CERTIFICATE, "-subj", "/CN=CA", "-addext", "keyUsage=keyCertSign", "-days", "90",
             "-out", self.certificate, "-keyout", self.key)
-        os.environ["SSL_CERT_FILE"] = self.certificate
+
+    def trusted(self) -> AbstractContextManager[object]:
+        """Within the block, this process and the programs that it starts trust the authority."""
+        return mock.patch.dict(os.environ, SSL_CERT_FILE=self.certificate)
 
     def issue(self, name: str, address: str, certificate: str, key: str, days: int = 90) -> None:
         """Writes the files `certificate` and `key`, which may be the same."""

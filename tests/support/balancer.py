@@ -1,10 +1,11 @@
-"""TODO"""
+"""config/samples/haproxy.cfg, unedited, in front of one feed of several centres."""
 import getpass
 import socket
 from pathlib import Path
 
 from federation import kill
-from federation.ports import free_base
+from federation.ports import free_base, release
+from hospitals import mllp
 from support.case import EndToEnd
 from support.nodes import Nodes
 from support.pacs.rig import NUMBERS, TIMEOUT, order_message, wait
@@ -28,8 +29,7 @@ def tls_options(folder: str, certificate: str = "hospital") -> str:
 def exchange(connection: socket.socket, message: bytes) -> str:
     """The acknowledgement; empty if the connection is closed or reset. A timeout fails the test."""
     try:
-        connection.sendall(b"\v" + message + b"\x1c\r")
-        return connection.recv(65536).decode()
+        return mllp.exchange(connection, message).decode()
     except ConnectionError:
         return ""
 
@@ -42,6 +42,7 @@ class Balancer:
         self.case, self.nodes, self.name = case, nodes, f"haproxy-{next(NUMBERS)}"
         self.connection: socket.socket | None = None
         self.port = free_base(1)
+        case.addCleanup(release, self.port)
         variables |= {"FEED": feed, "LISTEN": f"127.0.0.1:{self.port}", "ACCOUNT": getpass.getuser()}
         assert len(sites) >= 2, "the sample's own addresses must not be used"
         for key, site in zip(("FIRST", "SECOND", "THIRD"), sites):

@@ -1,4 +1,4 @@
-"""TODO"""
+"""Self-signed certificates for servers and clients on loopback."""
 import subprocess
 
 

@@ -8,6 +8,8 @@ import sys
 import time
 from typing import Any
 
+import pytest
+
 from federation import fetch, kill
 from federation.ports import free_base
 from installer.settings import toml
@@ -15,6 +17,8 @@ from support.balancer import SITES, Balancer, exchange, new_order, open_readines
 from support.case import EndToEnd
 from support.nodes import Nodes
 from support.pacs.rig import wait
+
+pytestmark = pytest.mark.waits
 
 
 class OneAddress(EndToEnd):
@@ -88,6 +92,7 @@ class OneAddress(EndToEnd):
         balancer.wait_until("last_resort/second", "DOWN")
         self.assert_taken(balancer, "LYS")
 
+    @pytest.mark.short
     def test_orders_avoid_a_home_centre_that_is_dead_or_has_no_quorum(self) -> None:
         nodes, balancer = self.nodes, self.balancer()
         self.assert_taken(balancer, "MRS")

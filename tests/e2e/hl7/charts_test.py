@@ -6,14 +6,16 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 import hl7
+import pytest
 
 from federation import wait_until
 from federation.gateway import PERSON
+from hospitals import messages
 from support.case import EndToEnd
 from support.hl7.filing import Filing
 from support.hl7.reports import TIMEOUT, observations, order, value
 from support.pacs.mock_qido import MockQido, Study
-from support.pacs.rig import FAST, Service, order_message
+from support.pacs.rig import FAST, Service
 
 ACCOUNT = "|" * 10 + "S1"
 ORDER = order("1").replace(b"19710305|F", b"19710305|F" + ACCOUNT.encode())
@@ -23,9 +25,9 @@ INS_ORDER = ORDER.replace(b"P1^^^CHGAP^PI", INS).replace(b"S1", VALIDATED)
 
 
 def adt(event: str, old: str, new: str, name: str = "ROUX^Anaïs", account: str = "S1") -> bytes:
-    merge = f"MRG|{old}^^^CHGAP^PI||{account}\r" if old else ""
-    return (f"MSH|^~\\&|GAM|CHGAP|VIGIE|GARDE|||ADT^{event}|{event}-{new}|P|2.5.1||||||UNICODE UTF-8\r"
-            f"PID|1||{new}^^^CHGAP^PI||{name}^^^^^L||19710305|F{'|' * 10}{account}\r{merge}").encode()
+    merge = [f"MRG|{old}^^^CHGAP^PI||{account}"] if old else []
+    return messages.message(f"ADT^{event}", messages.patient(new, {5: f"{name}^^^^^L", 18: account}), *merge,
+                            msh={3: "GAM", 10: f"{event}-{new}"}).encode()
 
 
 class Document:
@@ -68,6 +70,7 @@ class Charts(Filing):
         regulator.type(f"fait {self.exam} modification confirmé")
         self.reader.type(f"vu {self.exam}")
 
+    @pytest.mark.short
     def test_a_closed_exam_follows_a_merge_once_and_is_a_prior(self) -> None:
         self.report("1 s")
         self.closes()
@@ -191,8 +194,7 @@ class PacsPriors(EndToEnd):
         directory.write_text(shown.replace(name, name + 'establishment = "ch-gap"\n'), "utf-8")
         service.vigie("directory", "apply", str(directory))
         exam = service.order("A3", "P1")
-        header, patient, *_ = order_message("M", "", "P2").replace(b"ORM^O01", b"ADT^A40").split(b"\r")
-        service.send(b"\r".join((header, patient, b"MRG|P1^^^IPP^PI")))
+        service.merge("P1", "P2")
         pacs.studies = [Study(f"2.25.{n}", f"A{n}", f"P{n}", date=f"202{n}0101") for n in range(3)]
         pacs.studies.append(Study("2.25.3", "A3", "P2"))
         service.gateway(pacs.url, **FAST)

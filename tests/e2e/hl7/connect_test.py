@@ -6,13 +6,15 @@ import subprocess
 import unittest
 from pathlib import Path
 
+import pytest
+
 from federation import wait_until
 from federation.ports import free_base
+from hospitals import mllp
 from installer import connect, connect_feed
 from installer.system import Failure
 from support.case import EndToEnd
-from support.hl7.engines import result
-from support.pacs.rig import hospital
+from support.hl7.engines import ENGINE, result
 from support.programs import bin_dir
 
 SSH = '#!/bin/sh\nCENTRE=$1 exec sh -c "$2 --port $((PORT + ${#1})) --site $FOLDER/$1/site.toml"\n'
@@ -28,8 +30,7 @@ class Connect(EndToEnd):
         self.nodes = nodes = self.federation("lyon", "bordeaux", "marseille")
         nodes.edit("directory.toml",
                    ('name = "commune scanner et IRM"', r'\g<0>\nestablishments = ["ch-gap"]'),
-                   (r"\Z", '\n[[engine]]\nname = "triage"\nraises_per_hour = 9\n'
-                           'finding = [{ code = "haemorrhage", ceiling = "p1" }]\n'))
+                   (r"\Z", ENGINE))
         nodes.start()
         nodes.listen()
         for name, text in (("ssh", SSH), ("systemctl", SYSTEMCTL)):
@@ -71,6 +72,7 @@ class Connect(EndToEnd):
     def state(self):
         return [self.nodes.vigie("directory", "show"), *map(self.nodes.text, self.nodes.sites)]
 
+    @pytest.mark.short
     def test_a_hospital_is_connected_once_and_mistakes_change_nothing(self):
         nodes, before = self.nodes, self.state()
         self.assertIn("too wide", self.connect(78, "--from", "0.0.0.0/0"))
@@ -115,8 +117,8 @@ class Connect(EndToEnd):
         self.assertEqual(nodes.toml("lyon", "site.toml")["feed"][-2]["protocol_ack"], "client")
         self.connect(0, *engine)
         for site in ("marseille", "lyon"):
-            listener = (site, "127.0.0.1", nodes.port(site, "ch-essai-triage"))
-            self.assertTrue(hospital.send(result("A1", "YES"), [listener]).ack.accepted)
+            port = nodes.port(site, "ch-essai-triage")
+            self.assertIn(b"MSA|AA|", mllp.send_to(port, result("A1", "YES")))
 
         ports = [nodes.port("marseille", f"ch-essai-{feed}") for feed in ("ris", "triage")]
         self.restarted.clear()
@@ -135,6 +137,7 @@ class OmittedOptions(unittest.TestCase):
         connect_feed.refuse_omissions(runs[1], old, new)
         return old, new
 
+    @pytest.mark.short
     def test_the_refusal_prints_options_that_keep_or_remove_the_setting(self):
         for option in ("--from 10.8.4.0/24 10.8.5.1", "--set client_cert=/c.pem --set client_key=/c.key",
                        "--set client_ca=/other.pem", "--set listen=10.9.0.1:6661", "--set trial=true",
@@ -147,14 +150,17 @@ class OmittedOptions(unittest.TestCase):
                 self.assertEqual(*self.rerun(first, f"--tls /tls {keep}"))
                 self.assertNotEqual(*self.rerun(first, f"--tls /tls {remove}"))
 
+    @pytest.mark.short
     def test_tls_is_turned_off_only_on_request(self):
         self.assertRaisesRegex(Failure, "--tls /tls", self.rerun, "--tls /tls", "--vpn")
         self.rerun("--tls /tls", "--vpn --unset client_ca server_cert server_key transport")
 
+    @pytest.mark.short
     def test_a_new_address_for_reports_does_not_block_orders_from_the_old_one(self):
         with self.assertRaisesRegex(Failure, "--from 10.8.4.7/32"):
             self.rerun("--vpn", "--vpn --results mllp://10.8.4.8:6663")
 
+    @pytest.mark.short
     def test_what_an_option_names_may_change(self):
         self.rerun("--vpn --set text=tx", "--tls /tls --set text=ft --from 10.8.5.1 --port 7000")
         self.rerun("--tls /tls", "--tls /renewed")

@@ -2,17 +2,28 @@
 reports, the others arrive."""
 import json
 import re
-import socket
 import urllib.request
 
+import pytest
+
 from federation import wait_until
-from story import hl7_text
+from hospitals import messages, mllp
+from hospitals.messages import acknowledgement, field
 from support.case import EndToEnd
 from support.nodes import Nodes
-from support.old_order import framed, order
-from support.old_receiver import Hospital
+
+pytestmark = pytest.mark.waits
 
 EACH = 3  # reports to each hospital
+MESA = {4: "XYZ_RADIOLOGY"}
+
+
+def order_number(message):
+    return field(message, "ORC", 2).split("^")[0]
+
+
+def send(nodes, message):
+    return mllp.send_to(nodes.port("lyon", "mesa-xyz-ris"), message).decode()
 
 
 class Feeds(EndToEnd):
@@ -24,19 +35,19 @@ class Feeds(EndToEnd):
         rest = re.sub(rf"(?m)^{key} = .*\n", "", text[end:], count=1) if key == "results" else text[end:]
         nodes.write("lyon", text[:end] + f"{key} = {value}\n" + rest)
 
-    def sends_to(self, nodes, feed, hospital):
-        self.addCleanup(hospital.socket.close)
-        self.change(nodes, feed, "results", f'"mllp://127.0.0.1:{hospital.port}"')
+    def sends_to(self, nodes, feed, answer):
+        hospital = self.enterContext(mllp.Receiver(answer=answer))
+        self.change(nodes, feed, "results", f'"{hospital.url}"')
         return hospital
 
     def test_whatever_hospitals_answer_all_other_reports_arrive(self):
         nodes = self.federation("lyon")
-        answers = {"ch-gap": lambda number: ("CA", ""),
-                   "ch-avignon": lambda number: None,
-                   "ch-orange": lambda number: ("AA", "ANOTHER"),
-                   "ch-pau": lambda number: ("AE" if number.endswith("-0") else "AA", "")}
-        hospitals = {place: self.sends_to(nodes, place + "-ris", Hospital(answer))
-                     for place, answer in answers.items()}
+        answers = {
+            "ch-gap": lambda one: acknowledgement(one, "CA"),
+            "ch-avignon": lambda one: None,
+            "ch-orange": lambda one: messages.message("ACK", "MSA|AA|ANOTHER"),
+            "ch-pau": lambda one: acknowledgement(one, "AE" if order_number(one).endswith("-0") else "AA")}
+        hospitals = {place: self.sends_to(nodes, place + "-ris", answer) for place, answer in answers.items()}
         nodes.start()
         orders = [(place, f"{place}-{i}") for i in range(EACH) for place in hospitals]
         for place, number in orders:
@@ -46,15 +57,15 @@ class Feeds(EndToEnd):
         nodes.vigie("acquire", "--auto", "--count", count, "--acquire-seconds", "0")
         nodes.vigie("read", "--auto", "--count", count, "--read-seconds", "0")
         for place, hospital in hospitals.items():
-            wait_until(f"the reports of {place}", lambda h=hospital: len(h.came) == EACH, 60)
+            wait_until(f"the reports of {place}",
+                       lambda h=hospital: len(set(map(order_number, h.messages))) == EACH, 60)
 
+    @pytest.mark.short
     def test_a_hospital_tries(self):
         nodes = self.federation("lyon")
         self.change(nodes, "mesa-xyz-ris", "trial", "true")
         nodes.start()
-        with socket.create_connection(("127.0.0.1", nodes.port("lyon", "mesa-xyz-ris")), 10) as mllp:
-            mllp.sendall(framed(order("T1")))
-            answer = mllp.recv(65536).decode()
+        answer = send(nodes, messages.order("T1", msh=MESA | {10: "M-T1"}))
         self.assertRegex(answer, r"MSA\|AA\|M-T1\|exam=ESS-\w+ ack=REPLICATED")
         page = f'http://127.0.0.1:{nodes.port("lyon", "http_listen")}/trial'
         with urllib.request.urlopen(page, timeout=10) as shown:
@@ -63,18 +74,20 @@ class Feeds(EndToEnd):
         nodes.vigie("exam", exam, code=65)
         self.assertEqual(nodes.metric("lyon", "vigie_exams{"), 0)
 
+    @pytest.mark.short
     def test_a_marked_report_is_sent_and_its_answer_printed(self):
         nodes = self.federation("lyon")
-        hospital = self.sends_to(nodes, "ch-gap-ris", Hospital(lambda number: ("AA", "")))
+        hospital = self.sends_to(nodes, "ch-gap-ris", acknowledgement)
         (row,) = nodes.rows("feed", "test", "ch-gap-ris")
         self.assertEqual((row["outcome"], row["answer"]), ("delivered", "AA"))
-        message = hospital.came["ESSAI"]
-        self.assertEqual(row["message"], hl7_text.control_id(message))
-        self.assertEqual(hl7_text.field(message, "MSH", 11), "T")
+        (message,) = hospital.messages
+        self.assertEqual(order_number(message), "ESSAI")
+        self.assertEqual(row["message"], field(message, "MSH", 10))
+        self.assertEqual(field(message, "MSH", 11), "T")
         self.assertIn(b"MESSAGE D'ESSAI", message)
-        hospital.answer = lambda number: ("AE", "")
+        hospital.answer = lambda one: acknowledgement(one, "AE")
         self.assertIn("it answered AE", nodes.vigie("feed", "test", "ch-gap-ris", "--live", code=65))
-        self.assertEqual(hl7_text.field(hospital.came["ESSAI"], "MSH", 11), "P")
+        self.assertEqual(field(hospital.messages[-1], "MSH", 11), "P")
         nodes.vigie("feed", "test", "nobody", code=66)
 
 
@@ -90,13 +103,10 @@ class LaterMessages(EndToEnd):
     def test_a_cancel_ends_the_exam_of_who_had_no_name_yet(self):
         nodes = self.nodes
         exams = []
-        with socket.create_connection(("127.0.0.1", nodes.port("lyon", "mesa-xyz-ris")), 10) as mllp:
-            for control, patient in (("NW", "T1^^^X^PI||INCONNU^X"), ("CA", "77^^^X^PI||LUNE^Basile")):
-                mllp.sendall(framed("\r".join((
-                    rf"MSH|^~\&|RIS|XYZ_RADIOLOGY|VIGIE|GARDE|||ORM^O01|{control}1|P|2.5.1",
-                    f"PID|1||{patient}",
-                    f"ORC|{control}|N1", "OBR|1|N1||TDMC^Crane^L" + "|" * 20 + "CT", ""))))
-                exams.append(re.search(r"exam=(\S+)", mllp.recv(65536).decode())[1])
+        for control, patient in (("NW", "T1^^^X^PI||INCONNU^X"), ("CA", "77^^^X^PI||LUNE^Basile")):
+            message = messages.message("ORM^O01", f"PID|1||{patient}", f"ORC|{control}|N1",
+                                       "OBR|1|N1||TDMC^Crane^L" + "|" * 20 + "CT", msh=MESA | {18: ""})
+            exams.append(re.search(r"exam=(\S+)", send(nodes, message))[1])
         regulator = self.desk(nodes, "regulate")
         regulator.hears("attached")
         regulator.type("annonces")
@@ -107,16 +117,11 @@ class LaterMessages(EndToEnd):
 
     def test_what_follows_an_order_means_its_exam(self):
         nodes = self.nodes
-        mllp = socket.create_connection(("127.0.0.1", nodes.port("lyon", "mesa-xyz-ris")), 10)
-        self.addCleanup(mllp.close)
-        sent = iter(range(1, 100))
 
         def send_order(*segments):
             """The exam that the answer names; empty where it is refused."""
-            head = (r"MSH|^~\&|RIS|XYZ_RADIOLOGY|VIGIE|GARDE|||ORM^O01|" +
-                    f"S{next(sent)}|P|2.5.1||||||UNICODE UTF-8", "PID|1||123^^^X^PI||DUPONT^Zoé^^^^^L")
-            mllp.sendall(framed("\r".join([*head, *segments, ""])))
-            found = re.search(r"MSA\|AA\|\w+\|exam=(\S+)", mllp.recv(65536).decode())
+            message = messages.message("ORM^O01", "PID|1||123^^^X^PI||DUPONT^Zoé^^^^^L", *segments, msh=MESA)
+            found = re.search(r"MSA\|AA\|\w+\|exam=(\S+)", send(nodes, message))
             return found[1] if found else ""
 
         def asked(number, procedure, accession="", modality="CT"):

@@ -10,11 +10,15 @@ import shlex
 import shutil
 import subprocess
 import urllib.error
+import warnings
 from pathlib import Path
 from xml.etree import ElementTree
 
+import pytest
+
 from federation import AUDITOR, wait_until
 from federation.board import Board, Refused
+from hospitals import messages
 from support.hl7.reports import FEED, TIMEOUT, Guard, observations, text_of
 
 READER, OTHER_READER, TECHNOLOGIST = "101", "103", "301"
@@ -23,18 +27,17 @@ NAMESPACES = {"": "urn:hl7-org:v3"}
 VIEWER = "https://images.example.org/IHEInvokeImageDisplay?requestType=STUDY&studyUID=2.25.77"
 PATIENT = ("PID|1||P7^^^CHGAP^PI~271030512345678^^^INS&1.2.250.1.213.1.4.8&ISO^INS||ROUX^Anaïs^^^^^L||"
            "19710305|F|||^^^^^^BDL^^05061" + "|" * 21 + "VALI")
-HEADER = "MSH|^~\\&|RIS|CHGAP|VIGIE|GARDE|||{}|{}|P|2.5.1||||||UNICODE UTF-8"
-ORDER = "\r".join((
-    HEADER.format("ORM^O01", "M1"), PATIENT, "PV1|1|E",
+ORDER = messages.message(
+    "ORM^O01", PATIENT, "PV1|1|E",
     "ORC|NW|D1" + "|" * 10 + "810101010101^BLANC^Ève^^^DR^^^^^^^IDNPS",
     "OBR|1|D1||NZQK002^TDM du genou gauche^CCAM" + "|" * 20 + "CT",
-    "OBX|1|CE|REGION_ANATOMIQUE|1.1|61685007^membre inférieur^SCT", "")).encode()
-DONE = "\r".join((
-    HEADER.format("OMI^O23", "M2"), PATIENT, "ORC|SR|D1", "TQ1||||||365^jours|20260314125000",
+    "OBX|1|CE|REGION_ANATOMIQUE|1.1|61685007^membre inférieur^SCT")
+DONE = messages.message(
+    "OMI^O23", PATIENT, "ORC|SR|D1", "TQ1||||||365^jours|20260314125000",
     "OBR||D1||COMPLEMENT_POST_ACTE^^TLR_OBR_PROCEDURE",
     "OBX|1|ED|URL_PARTIELLE_VIEWER||^TEXT^^Base64^" + base64.b64encode(VIEWER.encode()).decode(),
     "OBX|2|TX|APPAREIL_IMAGERIE|1.1|Scanner des urgences", "OBX|3|NM|113813^DLP^DCM||310|mGy.cm",
-    "IPC|N1^^1.2.250.1.999.2^ISO||2.25.77", "")).encode()
+    "IPC|N1^^1.2.250.1.999.2^ISO||2.25.77")
 REPORT = "Technique : hélice sans injection. Résultats : enfoncement de 6 mm. Conclusion : fracture gauche."
 
 
@@ -69,15 +72,8 @@ class Documents(Guard):
 
     def start_board(self):
         people = (READER, OTHER_READER, TECHNOLOGIST, SUPPORT, HOSPITAL, OTHER_HOSPITAL)
-        logins = [word for person in people for word in ("--enter", self.nodes.person(person))]
-        self.nodes.run("board", [self.nodes.program("vigie-board"), self.nodes.path("lyon", "board.toml"),
-                                 *logins])
-
-        def links():
-            return re.findall(r"(?m)^enter (\S+) .*/(\d+)-.*\n", self.nodes.log("board"))
-        wait_until("the board's links", lambda: len(links()) == len(people), TIMEOUT)
-        self.address = "http://" + self.nodes.toml("lyon", "board.toml")["listen"]
-        self.logins = {person: Board(self.address).enter(link) for link, person in links()}
+        board = self.nodes.start_board(people=people)
+        self.address, self.logins = board.address, {person: board.log_in(person) for person in people}
 
     def download(self, query="", person=HOSPITAL):
         """@return The status, the headers and the body."""
@@ -100,14 +96,14 @@ class Documents(Guard):
         (document,) = observations(self.hospital.about("D1", count)[count - 1], "ED")
         xml = base64.b64decode(str(document[5]).rpartition("^")[2])
         keep(f"{self._testMethodName[5:20]}-{count}.xml", xml)
-        with self.subTest("CDA schema", message=count):
-            if not os.environ.get("VIGIE_CDA_SCHEMA"):
-                self.skipTest("VIGIE_CDA_SCHEMA is not set: the CDA is not validated against its schema")
-            schema = os.path.join(os.environ["VIGIE_CDA_SCHEMA"], "CDA_extended.xsd")
-            run("xmllint", "--noout", "--nonet", "--schema", schema, "-", data=xml)
+        if folder := os.environ.get("VIGIE_CDA_SCHEMA"):
+            run("xmllint", "--noout", "--nonet", "--schema", f"{folder}/CDA_extended.xsd", "-", data=xml)
+        else:  # pytest would report the whole case as skipped if a subtest were
+            warnings.warn("VIGIE_CDA_SCHEMA is not set: the CDA is not validated against its schema")
         cda = ElementTree.fromstring(xml)
         return cda, base64.b64decode(cda.find("component/nonXMLBody/text", NAMESPACES).text)
 
+    @pytest.mark.short
     def test_the_cda_has_the_pdf_that_the_board_serves_and_old_versions_are_marked(self):
         self.start()
         self.start_board()
@@ -238,5 +234,5 @@ class Documents(Guard):
         self.assertEqual(self.nodes.metric("lyon", 'vigie_report_pdfs_total{site="lyon",result="failed"'), 1)
         status, _, body = self.download()
         self.assertEqual((status, b"pdf_failed" in body), (500, True))
-        for log in ("lyon", "board"):
+        for log in ("lyon", "board-lyon"):
             self.assertRegex(self.nodes.log(log), "report_pdf_failed .*cannot run .*vigie-pdf")

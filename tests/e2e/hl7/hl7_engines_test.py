@@ -1,18 +1,16 @@
 """An AI engine's results, sent as HL7 to a real node: whose exam they reach, and what they do to it."""
-import socket
+import pytest
 
 from federation import wait_until
-from federation.ports import free_base
-from story import hl7_text
-from support.hl7.engines import ENGINE_FEED, result
+from hospitals import mllp
+from support.hl7.engines import ENGINE, ENGINE_FEED, result
 from support.hl7.reports import TIMEOUT, Guard, order
 
 
 class Engines(Guard):
     def start(self, engine="triage"):
-        self.nodes.edit("directory.toml", (r"\Z", '\n[[engine]]\nname = "triage"\nraises_per_hour = 9\n'
-                                                  'finding = [{ code = "haemorrhage", ceiling = "p1" }]\n'))
-        port = free_base(1)
+        self.nodes.edit("directory.toml", (r"\Z", ENGINE))
+        port = self.nodes.port("lyon", "client_listen") + 8  # `vigie init` leaves it unused
         self.nodes.write("lyon", self.nodes.text("lyon") + ENGINE_FEED.format(port=port, engine=engine))
         self.nodes.start()
 
@@ -20,14 +18,13 @@ class Engines(Guard):
         return self.send(order(number) + f"IPC|{number}\r".encode())
 
     def engine_sends(self, message):
-        with socket.create_connection(("127.0.0.1", self.nodes.port("lyon", "triage")), TIMEOUT) as mllp:
-            mllp.sendall(hl7_text.framed(message))
-            return mllp.recv(65536).decode()
+        return mllp.send_to(self.nodes.port("lyon", "triage"), message).decode()
 
     def findings(self, exam):
         row = self.nodes.ask("exam", exam)
         return row["urgency"], [(finding["finding"], finding["raised"]) for finding in row["findings"]]
 
+    @pytest.mark.short
     def test_a_result_reaches_only_its_patients_exam_and_raises_it_once(self):
         self.start()
         exam = self.ordered("A1")

@@ -9,12 +9,16 @@ import signal
 from dataclasses import replace
 from datetime import datetime, timedelta
 
+import pytest
+
 from federation import kill, wait_until
 from hospitals.stories import HOSPITALS, Hospital, Stories
 from support.alarms.guard import TIMEOUT, eventually
 from support.case import EndToEnd
 from support.outages.charts import LOST, UNANSWERED
 from support.outages.exams import Exam, ProtocolGuard
+
+pytestmark = pytest.mark.waits
 
 SEED = int(os.environ.get("VIGIE_RUN_SEED", "1"))
 EXAMS = int(os.environ.get("VIGIE_EXAMS", "24"))
@@ -72,9 +76,9 @@ class Outages(ThreeCentres):
         for exam, step in steps[:third]:
             exam.play(step)
         fate = self.stories.random.choice((LOST, UNANSWERED))
-        self.charts.answer = lambda message: fate if message.order == urgent.story.order else "AA"
+        self.charts.fate = lambda message: fate if message.order == urgent.story.order else "AA"
         self.tried(urgent.play("order protocol"), "protocol")
-        self.charts.answer = lambda _: "AA"
+        self.charts.fate = lambda _: "AA"
         if is_planned:
             self.assertEqual(self.nodes.stop(site), 0)
         else:
@@ -113,21 +117,22 @@ class Messages(ThreeCentres):
     def assert_nothing_more_from(self, site: str, *exams: Exam) -> None:
         """A new message of the same feed queues behind any that the returning centre still has."""
         wait_until(f"{site} to return", lambda: self.guard.is_back(site), TIMEOUT)
-        self.charts.answer = lambda message: "AA" if self.charts.tries[message.order] else "AR"
+        self.charts.fate = lambda message: "AA" if self.charts.tries[message.order] else "AR"
         self.tried(self.exam_at(site).play("order protocol"), "protocol", 2)
         self.assert_charts_are_current()
         self.assertFalse([exam.needless_tasks() for exam in exams if exam.needless_tasks()])
 
+    @pytest.mark.short
     def test_another_centre_sends_a_revision_and_an_unanswered_notice(self) -> None:
         revised = self.exam_at("bordeaux").play("order protocol")
-        self.charts.answer = lambda message: LOST if message.kind == "UC" else "AA"
+        self.charts.fate = lambda message: LOST if message.kind == "UC" else "AA"
         begun = self.exam_at("bordeaux").play("order protocol begin cancel_late")
         self.tried(begun, "UC")
         for exam in (revised, begun):  # a vital protocol makes it a P0
             if self.guard.regulator.screen(exam.exam)["urgency"] == "p0":
                 exam.needed_tasks.add("phone_hospital")
         kill(self.nodes.running.pop("bordeaux"))
-        self.charts.answer = lambda _: "AA"
+        self.charts.fate = lambda _: "AA"
         revised.play("revise")
         self.assert_charts_are_current()
         self.assertEqual(len({one.control_id for one in self.charts.tries[begun.story.order]}), 2)
@@ -137,7 +142,7 @@ class Messages(ThreeCentres):
     def test_a_frozen_centre_sends_nothing_outdated_when_it_resumes(self) -> None:
         revised, cancelled, corrected = (self.exam_at("marseille").play("order") for _ in range(3))
         self.tried(corrected.play("protocol read"), "report")
-        self.charts.answer = lambda _: "AR"
+        self.charts.fate = lambda _: "AR"
         self.tried(corrected.play("correct"), "report", 2)
         for exam in (revised, cancelled):
             self.tried(exam.play("protocol"), "protocol")
@@ -146,7 +151,7 @@ class Messages(ThreeCentres):
         self.guard.entry_nodes[cancelled.story.hospital.name].remove("marseille")
         cancelled.play("cancel")
         corrected.play("correct")
-        self.charts.answer = lambda _: "AA"
+        self.charts.fate = lambda _: "AA"
         self.assert_charts_are_current()
         before = {number: list(tries) for number, tries in self.charts.tries.items()}
         self.nodes.running["marseille"].send_signal(signal.SIGCONT)
@@ -155,7 +160,7 @@ class Messages(ThreeCentres):
 
     def test_a_revision_is_repeated_if_the_protocol_before_it_may_have_arrived_late(self) -> None:
         exam = self.exam_at("marseille").play("order")
-        self.charts.answer = lambda message: LOST if message.mark == "Repere 1" else "AA"
+        self.charts.fate = lambda message: LOST if message.mark == "Repere 1" else "AA"
         self.tried(exam.play("protocol"), "protocol")
         self.nodes.running["marseille"].send_signal(signal.SIGSTOP)
         exam.play("revise")
@@ -178,7 +183,7 @@ class Messages(ThreeCentres):
         refused, signed, waiting = (self.exam_at("lyon").play("order") for _ in range(3))
         self.tried(signed.play("protocol"), "protocol")
         failing = {exam.story.order for exam in self.exams}
-        self.charts.answer = lambda message: "AE" if message.order in failing else "AA"
+        self.charts.fate = lambda message: "AE" if message.order in failing else "AA"
         refused.play("refuse")
         signed.play("read")
         waiting.play("protocol").has_tasks("undelivered", "call_technologist")

@@ -3,21 +3,25 @@ every rejected report and refused order. The patients are fictitious."""
 import base64
 import re
 
+import pytest
+
 from federation import wait_until
-from story import hl7_text
+from hospitals import messages, mllp
 from support.hl7.filing import Filing
 from support.hl7.reports import TIMEOUT, order, text_of, value
 
+pytestmark = pytest.mark.waits
+
 
 def acknowledgement(report, code, severity=""):
-    error = f"ERR||PID^1^3|204|{severity}||||Dossier introuvable\r" if severity else ""
-    return ("MSH|^~\\&|RIS|CHGAP|VIGIE|GARDE|||ACK^R01^ACK|K1|P|2.5.1|||AL|NE\r"
-            f"MSA|{code}|{value(report, 'MSH', 10)}\r{error}").encode()
+    """In enhanced mode: it asks for a commit acknowledgement."""
+    error = [f"ERR||PID^1^3|204|{severity}||||Dossier introuvable"] if severity else []
+    return messages.message("ACK^R01^ACK", f"MSA|{code}|{value(report, 'MSH', 10)}", *error,
+                            msh={10: "K1", 15: "AL", 16: "NE", 18: ""})
 
 
 def admission(event, patient, more=""):
-    return (f"MSH|^~\\&|GAM|CHGAP|VIGIE|GARDE|||ADT^{event}|{event}|P|2.5.1||||||UNICODE UTF-8\r"
-            f"PID|1||{patient}^^^CHGAP^PI||ROUX^Anaïs^^^^^L||19710305|F{more}\r").encode()
+    return messages.message(f"ADT^{event}", messages.patient(patient) + more, msh={3: "GAM", 10: event})
 
 
 class OneCentre(Filing):
@@ -87,6 +91,7 @@ class OneCentre(Filing):
         self.nodes.vigie("resend", exam, "contrôle")
         self.hospital.about("C1", 2)
 
+    @pytest.mark.short
     def test_a_preliminary_survives_a_crash_and_its_rejection_reaches_people(self):
         self.answer_with(lambda report: [])
         self.nodes.start()
@@ -104,9 +109,8 @@ class OneCentre(Filing):
     def test_idle_connections_lock_nobody_out(self):
         self.nodes.start()
         idle = [self.connect() for _ in range(8 + 256)]
-        for mllp in reversed(idle):
-            mllp.sendall(hl7_text.framed(order("I1")))
-            mllp.recv(65536)
+        for connection in reversed(idle):
+            mllp.exchange(connection, order("I1"))
         self.assertEqual(self.exchange(b"\x06", order("I2")), "AA")
         with self.assertRaises(ConnectionResetError):
             idle[-1].recv(1)
@@ -145,10 +149,11 @@ class ThreeCentres(Filing):
         self.settles(exam)
         self.assertEqual(self.exchange(rejection), "CA")
         self.has_tasks(exam)
-        self.results_connection.sendall(hl7_text.framed(acknowledgement(self.hospital.received[-1], "AR")))
+        mllp.send(self.results_connection, acknowledgement(self.hospital.received[-1], "AR"))
         self.has_tasks(exam, "undelivered")
         self.assertRegex("".join(value(one, "OBR", 25) for one in self.hospital.received), "^P+F+$")
 
+    @pytest.mark.short
     def test_a_refused_order_is_listed_until_it_gets_through_or_is_dismissed(self):
         regulator = self.desk(self.nodes, "regulate")
         unanswered = order("R1").replace(b"NW-R1|P|2.5.1||||", b"|P|2.5.1|||NE|NE")

@@ -10,13 +10,17 @@ import struct
 import subprocess
 from pathlib import Path
 
+import pytest
+
 from federation import wait_until
-from story import hl7_text
-from support.board.reader_screen import REGULATOR, Window
-from support.board.three_boards import Web
+from hospitals import mllp
+from support.board.reader_screen import Window
 from support.case import EndToEnd
 from support.hl7.reports import order
 from support.nodes import Nodes
+from support.staff import REGULATOR
+
+pytestmark = pytest.mark.waits
 
 TLS = ('transport = "tls"\nallow_from = ["127.0.0.1/32"]\nclient_ca = "../issuer.pem"\n'
        'server_cert = "../valid.pem"\nserver_key = "../valid.key"')
@@ -73,7 +77,7 @@ class SharedFeeds(EndToEnd):
                     context.load_cert_chain(*(self.nodes.path(certificate + end) for end in (".pem", ".key")))
                 line = stack.enter_context(context.wrap_socket(line))
             line.sendall(data)
-            if hl7_text.END not in data:
+            if b"\x1c" not in data:  # no frame ends
                 line.shutdown(socket.SHUT_WR)
             return b"MSA|AA" in line.recv(65536)
         return False
@@ -82,13 +86,14 @@ class SharedFeeds(EndToEnd):
         rows = self.nodes.ask("incidents").get("links", [])
         return {(row["feed"], row["establishment"], row["cause"]) for row in rows}
 
+    @pytest.mark.short
     def test_failing_senders_and_dropped_packets_are_listed_and_probes_are_not(self) -> None:
         results = {town: self.enterContext(socket.create_server(("127.0.0.1", 0)))
                    for town in ("agen", "libourne")}
         # Agen drops connection requests. Libourne drops everything once it has a connection.
         drop_packets(results["agen"])
         self.start(results)
-        of = {town: hl7_text.framed(order(town).replace(b"CHGAP", f"ch-{town}".encode()))
+        of = {town: mllp.framed(order(town).replace(b"CHGAP", f"ch-{town}".encode()))
               for town in (*self.TOWNS, *results)}
         for town in results:
             self.assertTrue(self.send(of[town], None, feed=town))
@@ -97,7 +102,7 @@ class SharedFeeds(EndToEnd):
         line = self.enterContext(results["libourne"].accept()[0])
         for one in (line, results["libourne"]):
             drop_packets(one)
-        self.assertTrue(self.send(hl7_text.framed(order("next")), None, feed="libourne"))
+        self.assertTrue(self.send(mllp.framed(order("next")), None, feed="libourne"))
         self.nodes.vigie("regulate", "--auto", "--count", "1", "--think-seconds", "0")
 
         for town, certificate, source in (("avignon", "own", 2), ("vienne", "valid", 3), ("dax", "valid", 4)):
@@ -123,7 +128,7 @@ class SharedFeeds(EndToEnd):
         wait_until("the end of one incident", lambda: self.causes() == expected)
 
 
-class Links(Web):
+class Links(EndToEnd):
     @classmethod
     def setUpClass(cls) -> None:
         cls.nodes = Nodes("lyon", "bordeaux", "marseille")
@@ -140,7 +145,6 @@ class Links(Web):
                 for name, text in feeds.items()),
                 (r'(name = "ch-gap-ris"\n(?:.+\n)*?)protocol_ack = .*', r'\1protocol_ack = "client"'))
         cls.nodes.start()
-        cls.login_links = {"lyon": cls.serve("lyon")}
 
     def connect(self, town: str, site: str = "bordeaux") -> socket.socket:
         return socket.create_connection(("127.0.0.1", self.nodes.port(site, f"ch-{town}-ris")), 10)
@@ -154,8 +158,7 @@ class Links(Web):
                 context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
                 context.load_cert_chain(*(self.nodes.path(certificate + end) for end in (".pem", ".key")))
                 line = stack.enter_context(context.wrap_socket(line))
-            line.sendall(hl7_text.framed(order(town)))
-            return b"MSA|AA" in line.recv(65536)
+            return b"MSA|AA" in mllp.exchange(line, order(town))
         return False
 
     def causes(self, site: str = "lyon") -> dict[str, str]:
@@ -184,7 +187,7 @@ class Links(Web):
         console = self.desk(self.nodes, "regulate", "--person", "202")
         page = Window(1366, 768)
         self.addCleanup(page.end)
-        page.open(self.login_links["lyon"][REGULATOR])
+        page.open(self.nodes.start_board("lyon", [REGULATOR]).link(REGULATOR))
         expected = {"agen": "certificate_expired", "dax": "certificate_ending", "pau": "certificate_refused",
                     "orange": "address_refused", "vienne": "bad_framing", "valence": "bad_framing",
                     "gap": "unreachable"}

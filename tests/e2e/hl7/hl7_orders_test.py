@@ -2,9 +2,11 @@
 moves and batches, as far as the consoles and the report."""
 import re
 
+import pytest
+
 from federation import wait_until
-from story import hl7_text
-from support.hl7.order_line import TIMEOUT, Line, message, order, patient
+from hospitals import messages, mllp
+from support.hl7.order_line import TIMEOUT, Line, about, exchange, message, order, patient
 
 
 def texts(context, code):
@@ -14,6 +16,7 @@ def texts(context, code):
 class WholeExam(Line):
     """The automatic regulator takes any waiting exam, so this case has a node to itself."""
 
+    @pytest.mark.short
     def test_a_corrected_side_reaches_technologist_reader_and_report(self):
         marc = patient("41", "VIDAL^Marc")
         (exam,) = self.send(marc, order("NW", "K1", "LT"))
@@ -46,8 +49,8 @@ class WholeExam(Line):
         wait_until("the acknowledgement", lambda: "unacked_change" not in self.exam(exam)["flags"],
                    TIMEOUT)
         reader.type("signer Pas de fracture du coude droit.")
-        report = wait_until("the report", lambda: self.hospital.came.get("K1"), TIMEOUT)
-        self.assertRegex(hl7_text.field(report, "OBR", 46), "(?i)droit|^RT?\\b")
+        report = wait_until("the report", lambda: about(self.hospital, "K1"), TIMEOUT)[-1]
+        self.assertRegex(messages.field(report, "OBR", 46), "(?i)droit|^RT?\\b")
 
         requester = self.console("hospital", "--person", "501")
         requester.hears("empty", TIMEOUT)
@@ -98,7 +101,7 @@ class Orders(Line):
             who = patient(f"7{n}", "VIDAL^Marc")
             parts = [message("ORM^O01", who, order(control, f"B{n}", side))
                      for control, side in (("NW", "LT"), ("??", ""), ("XO", "RT"))]
-            answer = self.exchange(opening + "".join(parts) + closing)
+            answer = exchange(self.nodes, opening + "".join(parts) + closing)
             self.assertEqual(answer.count("\x1c"), 1)
             self.assertEqual(re.findall(r"MSA\|(\w+)", answer), ["AA", "AE", "AA"])
             self.assertTrue(answer.startswith("\x0b" + opening[:3]), answer)
@@ -106,13 +109,13 @@ class Orders(Line):
             exam = self.exam(re.search(r"exam=(\S+)", answer)[1])
             self.assertEqual(exam["side"], "right")
             self.assertNotIn("BTS", exam["sealed"])
-        self.assertIn("BTS|0", self.exchange(bhs + "BTS|0\r"))
+        self.assertIn("BTS|0", exchange(self.nodes, bhs + "BTS|0\r"))
         too_many = bhs + message("ADT^A02", patient("1", "A^B")) * 1001
-        self.assertEqual(re.findall(r"MSA\|(\w+)", self.exchange(too_many)), ["AE"])
+        self.assertEqual(re.findall(r"MSA\|(\w+)", exchange(self.nodes, too_many)), ["AE"])
 
         file = self.nodes.path("batch.hl7")
         orders = [message("ORM^O01", patient("80", "VIDAL^Marc"), order("NW", n)) for n in ("F1", "F2")]
         with open(file, "wb") as out:
-            out.write(hl7_text.framed((bhs + "".join(orders) + "BTS|2\r").encode()))
+            out.write(mllp.framed(bhs + "".join(orders) + "BTS|2\r"))
         self.assertEqual([(row["order"], row["ack"]) for row in self.nodes.rows("submit", "--hl7", file)],
                          [("F1", "replicated"), ("F2", "replicated")])

@@ -3,9 +3,13 @@ critical results, the end of every order, retries and resends. Messages are deco
 import re
 import subprocess
 
+import pytest
+
 from federation import wait_until
 from support.hl7.reports import FEED, TIMEOUT, Guard, observations, order, text_of, value
 from support.terminal import Screen
+
+pytestmark = pytest.mark.waits
 
 
 class Reports(Guard):
@@ -26,6 +30,7 @@ class Reports(Guard):
         reader.type(f"completer {exam} un\u2028deux")
         self.assertTrue(text_of(self.hospital.about("R1", 2)[1]).startswith("ADDENDUM\nun\ndeux\n"))
 
+    @pytest.mark.short
     def test_every_kind_of_report_can_be_critical(self):
         self.nodes.start()
         exam = self.send(order("C1"))
@@ -176,6 +181,7 @@ class Endings(Guard):
         self.nodes.vigie("read", "--auto", "--count", "1", "--read-seconds", "0")
         self.assertEqual([control for control, _ in self.notices(exam, "K1")], ["UC", "RE"])
 
+    @pytest.mark.short
     def test_an_ending_is_still_sent_after_a_restart(self):
         self.nodes.start()
         self.hospital.is_silent = True

@@ -1,10 +1,11 @@
 """What one centre learns before an order holds at the others after kill -9, for every way of ordering,
 until the auditor erases it. The patients are fictitious."""
-import socket
 from pathlib import Path
 
+import pytest
+
 from federation import AUDITOR, kill, wait_until
-from hospitals import mllp
+from hospitals import messages, mllp
 from support.case import EndToEnd
 from support.stored_bytes import files_with
 
@@ -21,10 +22,10 @@ def order(control: str, number: str) -> str:
 
 class Memory(EndToEnd):
     def send(self, site: str, time: str, kind: str, *segments: str) -> None:
-        head = rf"MSH|^~\&|RIS|CHGAP|VIGIE|GARDE|20260314{time}00||{kind}|M{time}|P|2.5.1"
-        with socket.create_connection(("127.0.0.1", self.nodes.port(site, "ch-gap-ris")), 60) as line:
-            self.assertIn(b"MSA|", mllp.exchange(line, "\r".join((head, *segments, "")).encode()))
+        message = messages.message(kind, *segments, msh={7: f"20260314{time}00", 18: ""})
+        self.assertIn(b"MSA|", mllp.send_to(self.nodes.port(site, "ch-gap-ris"), message))
 
+    @pytest.mark.short
     def test_facts_merges_and_cancellations_survive_kill_9_and_are_erased(self) -> None:
         sites = ("lyon", "bordeaux", "marseille")
         nodes = self.nodes = self.federation(*sites)

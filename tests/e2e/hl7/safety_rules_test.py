@@ -3,17 +3,18 @@ that sends and receives HL7.
 
 VIGIE_PICTURES=DIR keeps screenshots there."""
 import itertools
-import os
 import re
 from pathlib import Path
 
+import pytest
+
 from federation import wait_until
 from federation.board import Refused
+from hospitals import mllp
 from support.board.reader_screen import Window
 from support.board.world import REGULATOR, TIMEOUT, World
 from support.case import EndToEnd
 from support.hl7 import order_line as hl7
-from support.old_receiver import Hospital
 from support.terminal import Screen
 
 JUNIOR, SENIOR, TECHNOLOGIST, HEAD, REQUESTER = "101", "102", "301", "401", "501"
@@ -31,20 +32,12 @@ DELAY_SIGNATURE = """const plain = fetch;
 class SafetyRules(EndToEnd):
     @classmethod
     def setUpClass(cls):
-        cls.received = []
-
-        def acknowledge(number):
-            cls.received.append((number, hospital.came[number]))
-            return "AA", ""
-        hospital = Hospital(acknowledge)
-        cls.addClassCleanup(hospital.socket.close)
-        cls.world = World((JUNIOR, TYPIST, SENIOR, TECHNOLOGIST, HEAD, REQUESTER),
-                          os.environ.get("VIGIE_PAGES", ""))
+        cls.hospital = cls.enterClassContext(mllp.Receiver())
+        cls.world = World((JUNIOR, TYPIST, SENIOR, TECHNOLOGIST, HEAD, REQUESTER))
         cls.addClassCleanup(cls.world.end)
         cls.nodes = cls.world.nodes
         cls.nodes.listen = lambda: None  # `hospital` listens instead
-        cls.nodes.edit("lyon/site.toml",
-                       (r'(?m)^results = ".*"$', f'results = "mllp://127.0.0.1:{hospital.port}"'))
+        cls.nodes.edit("lyon/site.toml", (r'(?m)^results = ".*"$', f'results = "{cls.hospital.url}"'))
         cls.nodes.edit("directory.toml",
                        (rf'(?ms)^id = ({JUNIOR}|{TYPIST})$.*?^privilege = \[\s*{{',
                         r'\g<0> status = "supervised",'),
@@ -53,14 +46,14 @@ class SafetyRules(EndToEnd):
         cls.world.start()
         head = cls.world.api(HEAD)
         head.do("take_duty", number=head.ask("status")["duty"]["number"])
-        cls.page = Window(1366, 768)
-        cls.addClassCleanup(cls.page.end)
+        cls.page = None  # Chromium starts with the first case that needs it
 
     def setUp(self):
         self.orders = {}
 
     def tearDown(self):
-        self.page.open("about:blank")
+        if self.page:
+            self.page.open("about:blank")
         for exam in self.orders:
             if "review_change" in self.tasks(exam):
                 self.do(HEAD, "close_task", exam, task="review_change", reason="fin du test")
@@ -90,13 +83,13 @@ class SafetyRules(EndToEnd):
 
     def feed(self, number, segments):
         message = hl7.message("ORM^O01", hl7.patient(number, "ROCHE^Paul"), segments)
-        answer = hl7.Line.exchange(self, message)
+        answer = hl7.exchange(self.nodes, message)
         self.assertIn("MSA|AA|", answer)
         return answer
 
     def order(self, words="Scanner du genou", side="LT", modality="CT"):
         number = str(next(ORDERS))
-        answer = self.feed(number, hl7.order("NW", number, side, words).replace("|CT|", f"|{modality}|"))
+        answer = self.feed(number, hl7.order("NW", number, side, words, modality))
         exam = re.search(r"exam=([A-Z]{3}-\w+)", answer)[1]
         self.orders[exam] = number
         return exam
@@ -130,17 +123,21 @@ class SafetyRules(EndToEnd):
 
     def assert_delivered(self, exam, text, never=None):
         def messages():
-            return b"".join(one for number, one in self.received if number == self.orders[exam])
+            return b"".join(hl7.about(self.hospital, self.orders[exam]))
         wait_until("the delivery", lambda: text.encode() in messages()
                    and self.exam(exam)["state"] == "DELIVERED", TIMEOUT)
         if never:
             self.assertNotIn(never.encode(), messages())
             self.assertNotIn(never, str(self.exam(exam, REQUESTER)))
 
-    def enter(self, person):
-        self.page.open(self.world.links[person])
-        self.page.reads("liaison ok")
-        return self.page
+    @classmethod
+    def enter(cls, person):
+        if not cls.page:
+            cls.page = Window(1366, 768)
+            cls.addClassCleanup(cls.page.end)
+        cls.page.open(cls.world.links[person])
+        cls.page.reads("liaison ok")
+        return cls.page
 
     def test_a_second_opinion_waits_behind_an_unread_stroke(self):
         stroke = {"words": "Scanner cérébral", "side": ""}
@@ -187,6 +184,7 @@ class SafetyRules(EndToEnd):
         page.reads("Relancer la nouvelle lecture, c’est fait")
         self.assertEqual(self.exam(self.child(exam))["state"], "READY")
 
+    @pytest.mark.short
     def test_a_person_cannot_complete_an_unsafe_scan(self):
         complete = (TECHNOLOGIST, "acquisition_complete")
         self.refused("state", *complete, self.order(), images=9)
@@ -234,6 +232,7 @@ class SafetyRules(EndToEnd):
         console.type(f"fait {exam} hors-protocole manipulateur appelé")
         console.hears("close_task", TIMEOUT)
 
+    @pytest.mark.short
     def test_a_changed_side_holds_a_programs_text(self):
         exam = self.take(SENIOR, self.ready())
         self.change_side(exam)

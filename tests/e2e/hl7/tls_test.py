@@ -8,12 +8,16 @@ import socket
 import ssl
 import subprocess
 
+import pytest
+
 from federation import wait_until
 from federation.ports import free_base
+from hospitals import messages, mllp
 from support.case import EndToEnd
 from support.certificates import generate_certificate
 from support.nodes import Nodes
-from support.old_order import framed, order
+
+pytestmark = pytest.mark.waits
 
 TIMES = 20
 RECONNECTS = 5  # of openssl s_client -reconnect
@@ -49,6 +53,10 @@ verifyChain = yes
 """
 
 
+def order(number):
+    return messages.order(number, msh={4: "XYZ_RADIOLOGY", 10: f"M-{number}"})
+
+
 def bytes_of(cert):
     with open(cert, encoding="ascii") as file:
         return ssl.PEM_cert_to_DER_cert(file.read())
@@ -81,7 +89,7 @@ class Reconnects(EndToEnd):
                    "-nocommands"]
         with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                               stderr=subprocess.STDOUT) as client:
-            client.stdin.write(framed(order(number)))
+            client.stdin.write(mllp.framed(order(number)))
             client.stdin.flush()
             output = b""
             while b"MSA|" not in output and (piece := os.read(client.stdout.fileno(), 65536)):
@@ -116,9 +124,7 @@ class Reconnects(EndToEnd):
             accept = self.tunnel(version)
             for i in range(TIMES):
                 number = f"{version[-1]}S{i}"
-                with socket.create_connection(("127.0.0.1", accept), 10) as mllp:
-                    mllp.sendall(framed(order(number)))
-                    self.assertIn(f"MSA|AA|M-{number}", mllp.recv(65536).decode())
+                self.assertIn(f"MSA|AA|M-{number}", mllp.send_to(accept, order(number)).decode())
             log = self.nodes.log(f"stunnel-{version}")
             self.assertGreater(log.count("previous session reused"), TIMES // 2, log)
 
@@ -149,8 +155,7 @@ class Renewal(EndToEnd):
         return cert
 
     def sends(self, end, number):
-        end.sendall(framed(order(number)))
-        self.assertIn(f"MSA|AA|M-{number}", end.recv(65536).decode())
+        self.assertIn(f"MSA|AA|M-{number}", mllp.exchange(end, order(number)).decode())
 
     def spoil(self):
         """Renews files wrongly. @return Each time what the log says of it."""
@@ -174,6 +179,7 @@ class Renewal(EndToEnd):
                    and f'certificate="{certificate}"' in line and 'feed="tls-ris"' in line)
         return float(line.rpartition(" ")[2])
 
+    @pytest.mark.short
     def test_a_feed_has_its_certificate_renewed(self):
         feed = FEED.format(port=self.port, cert=self.cert, key=self.key)
         feed = feed.replace(f'client_ca = "{self.cert}"', f'client_ca = "{self.known[1]}"')
@@ -223,16 +229,16 @@ class Renewal(EndToEnd):
     def test_a_board_has_its_certificate_renewed(self):
         self.nodes.edit("lyon/board.toml", (r'(?m)^listen = .*$', f'listen = "127.0.0.1:{self.port}"\n'
                                             f'certificate = "{self.cert}"\nprivate_key = "{self.key}"'))
-        self.nodes.run("board", [self.nodes.program("vigie-board"), self.nodes.path("lyon", "board.toml")])
-        wait_until("the board", lambda: "board https://" in self.nodes.log("board"))
+        board = self.nodes.start_board()
+        self.assertIn("board https://", board.log())
         standing, first = self.connect()
         self.assertEqual(first, bytes_of(self.cert))
         for words in self.spoil():
-            self.complains("board", "certificates_not_renewed", words)
+            self.complains(board.name, "certificates_not_renewed", words)
             self.assertEqual(self.shown(), first)
         generate_certificate(self.key, self.cert, days=20)
         wait_until("the new certificate", lambda: self.shown() == bytes_of(self.cert), seconds=40)
         wait_until("a warning", lambda: re.search(
-            r"warning certificate_ends_soon .*own\.pem: its certificate", self.nodes.log("board")))
+            r"warning certificate_ends_soon .*own\.pem: its certificate", board.log()))
         standing.sendall(b"GET / HTTP/1.1\r\nHost: x\r\n\r\n")
         self.assertIn(b" 200 ", standing.recv(65536))

@@ -1,5 +1,6 @@
 """A hospital that phones its requests and has no report feed, at the console and in Chromium."""
-import os
+
+import pytest
 
 from federation import wait_until
 from federation.browser import Browser
@@ -13,7 +14,7 @@ READER, HOSPITAL = "104", "501"
 class WithoutFeed(EndToEnd):
     @classmethod
     def setUpClass(cls) -> None:
-        cls.world = World((READER, HOSPITAL), os.environ.get("VIGIE_PAGES", ""))
+        cls.world = World((READER, HOSPITAL))
         cls.addClassCleanup(cls.world.end)
         cls.nodes = cls.world.nodes
         cls.nodes.edit("directory.toml", (r'recipients = \["ch-gap-ris"\]', "recipients = []"))
@@ -31,9 +32,10 @@ class WithoutFeed(EndToEnd):
         wait_until(f"the tasks {tasks}", lambda: tasks == tuple(
             one["task"] for one in self.world.exam(exam)["tasks"]), TIMEOUT)
 
+    @pytest.mark.short
     def test_a_later_allergy_stops_a_phoned_exam(self) -> None:
         exam = self.phoned("TARDIF")
-        hl7.Line.exchange(self, hl7.message(
+        hl7.exchange(self.nodes, hl7.message(
             "ADT^A60", "PID|1||55^^^CHGAP^PI||TARDIF^LEA||19590403|F", "IAM|1|DA|^Iode|SV"))
         self.wait_for_tasks(exam, "review_change")
         self.assertIn("risques repris", str(self.world.api(REGULATOR).ask("exams/" + exam)))

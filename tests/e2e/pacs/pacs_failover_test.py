@@ -7,15 +7,19 @@ import time
 from pathlib import Path
 from unittest import mock
 
+import pytest
+
 from federation import kill
 from federation.orthanc import Orthanc
 from installer import federation, inventory, settings, system
 from support.balancer import SITES, Balancer, open_readiness_port
 from support.case import EndToEnd
-from support.hl7.engines import ENGINE_FEED, result
+from support.hl7.engines import ENGINE, ENGINE_FEED, result
 from support.pacs.rig import BIRTH_DATE, NAME, Service, events_of, linked, tasks_of, wait
 from support.pacs.studies import new_study, write_headers
 from support.programs import bin_dir
+
+pytestmark = [pytest.mark.waits, pytest.mark.represented_by("e2e/pacs")]
 
 
 class LostMachine(EndToEnd):
@@ -25,8 +29,7 @@ class LostMachine(EndToEnd):
         self.enterContext(mock.patch.dict(os.environ, PATH=f"{bin_dir()}:{os.environ['PATH']}"))
         self.enterContext(mock.patch.dict(federation.ACCOUNTS, {"gateway": federation.ACCOUNTS["gateway"]},
                                           clear=True))
-        service.edit("directory.toml", (r"\Z", '\n[[engine]]\nname = "triage"\nraises_per_hour = 9\n'
-                                               'finding = [{ code = "haemorrhage", ceiling = "p1" }]\n'))
+        service.edit("directory.toml", (r"\Z", ENGINE))
         for site in SITES:
             open_readiness_port(service, site)
             port = service.port(site, "client_listen") + 8

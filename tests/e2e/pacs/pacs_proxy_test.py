@@ -3,14 +3,16 @@ import contextlib
 import os
 import select
 import socket
-import subprocess
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from unittest import mock
 
+import pytest
+
 from federation.gateway import Gateway
 from support.case import EndToEnd
+from support.certificates import generate_certificate
 from support.pacs.mock_qido import MockQido, Study
 from support.pacs.rig import FAST, Service, linked
 
@@ -47,9 +49,7 @@ class BehindAProxy(EndToEnd):
         cls.service = Service("lyon")
         cls.addClassCleanup(cls.service.end)
         cls.service.begin()
-        words = ("req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -subj /CN=pacs "
-                 "-addext subjectAltName=IP:127.0.0.1 -out tls.pem -keyout tls.key")
-        subprocess.run(["openssl", *words.split()], cwd=cls.service.folder, check=True, capture_output=True)
+        generate_certificate(cls.service.path("tls.key"), cls.service.path("tls.pem"))
 
     def setUp(self) -> None:
         super().setUp()
@@ -72,6 +72,7 @@ class BehindAProxy(EndToEnd):
         self.assertIn(text, ran.stdout + ran.stderr)
         self.assertEqual(ran.returncode, code, ran.stdout + ran.stderr)
 
+    @pytest.mark.short
     def test_searches_and_tokens_use_the_proxy_despite_no_proxy(self) -> None:
         self.pacs.client, self.pacs.authorization = ("vigie", "secret", "read"), "no token yet"
         self.pacs.studies = [Study("2.25.1", "ACC1", "IPP1")]

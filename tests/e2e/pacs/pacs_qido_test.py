@@ -1,15 +1,19 @@
 """vigie-pacs against QIDO-RS servers that misbehave or imitate products, with each authentication."""
 import base64
-import subprocess
 from pathlib import Path
+
+import pytest
 
 from federation import kill
 from federation.cut import shorten_timers, wait_for_state
 from federation.gateway import Gateway as GatewayProcess
 from support.case import EndToEnd
+from support.certificates import generate_certificate
 from support.pacs.mock_qido import IMITATIONS, MockQido, Series, Study
 from support.pacs.rig import (CAP_REPORTED, FAST, NUMBERS, Service, assert_within_rate, events_of, linked,
                               tasks_of, wait)
+
+pytestmark = pytest.mark.waits
 
 
 def new_study(**more):
@@ -55,6 +59,7 @@ class Gateway(EndToEnd):
         self.assertNotIn("ImagesAdded", events_of(detail))
         self.assertEqual(detail["candidate_studies"], [])
 
+    @pytest.mark.short
     def test_no_fault_causes_a_wrong_link_or_an_early_ready(self):
         self.start(requests_per_second=200)
         for faults in ({"204", "repeats", "short_pages"}, {"ignores_filters", "short_pages"},
@@ -160,9 +165,7 @@ class Gateway(EndToEnd):
 
     def certificate(self):
         files = self.service.path("pacs.pem"), self.service.path("pacs-tls.key")
-        subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
-                        "-noenc", "-subj", "/CN=pacs", "-addext", "subjectAltName=IP:127.0.0.1",
-                        "-out", files[0], "-keyout", files[1]], check=True, capture_output=True)
+        generate_certificate(key=files[1], cert=files[0])
         return files
 
     def test_a_study_of_no_known_hospital_is_a_listed_problem_until_it_is_gone(self) -> None:
@@ -179,6 +182,7 @@ class Gateway(EndToEnd):
         self.logs("the certificate is not trusted")
         self.assertEqual(self.pacs.requests, 0)
 
+    @pytest.mark.short
     def test_tls_with_a_password(self):
         self.start(self.certificate(), ca_file="pacs.pem", user="vigie",
                    password_file=self.secret("password", "a:b c"))

@@ -8,11 +8,16 @@ import re
 from dataclasses import replace
 from pathlib import Path
 
+import pytest
+
 from federation import gateway
 from federation.desk import Desk
+from support.pacs.player import PROTOCOLS, Case, play
 from support.pacs.rig import BIRTH_DATE, ISSUERS, TIMEOUT, events_of, tasks_of, wait
 from support.pacs.scenarios import REPORT, SCENARIOS
-from support.pacs.studies import PROTOCOLS, Case, WithOrthanc, new_study, play, write_headers
+from support.pacs.studies import WithOrthanc, new_study, write_headers
+
+pytestmark = pytest.mark.waits
 
 
 class Acceptance(WithOrthanc):
@@ -68,6 +73,7 @@ class Acceptance(WithOrthanc):
         self.assertEqual({method + " " + re.sub(r"[\d.]+", "UID", path) for method, path in logged},
                          {"GET studies", "GET studies/UID/series", "GET studies/UID/series/UID/instances"})
 
+    @pytest.mark.short
     def test_a_reader_is_notified_of_changes_and_the_report_names_the_study(self):
         study = new_study()
         exam, stray = self.order(study), replace(study, uid=new_study().uid)
@@ -103,6 +109,7 @@ class Acceptance(WithOrthanc):
         self.assertEqual(tasks_of(detail), ["images_after_report"])
         self.assertEqual(events_of(detail).count("TaskOpened"), events_of(before).count("TaskOpened") + 1)
 
+    @pytest.mark.short
     def test_orthanc_is_reachable_on_loopback_only(self):
         def listeners(table):
             rows = (line.split() for line in Path("/proc/self/net", table).read_text().splitlines()[1:])

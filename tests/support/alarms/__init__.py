@@ -1,1 +1,1 @@
-"""The parts of tests/e2e/alarms_test.py."""
+"""The parts of tests/e2e/hl7/alarms_test.py and of `ops/check alarms`."""

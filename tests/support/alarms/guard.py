@@ -11,9 +11,9 @@ from typing import Any
 from federation import Trouble, wait_until
 from federation.board import Board
 from hospitals import mllp
+from hospitals.messages import field
 from hospitals.stories import HOSPITALS, Story
 from hospitals.traffic import Message
-from story.hl7_text import field
 from support.nodes import Nodes
 
 from .records import Records
@@ -37,9 +37,8 @@ def eventually(check: Callable[[], object]) -> None:
 
 
 class Person:
-    def __init__(self, link: str, role: str):
-        self.role = role
-        self.board = Board("/".join(link.split("/")[:3])).enter(link)
+    def __init__(self, board: Board, role: str):
+        self.board, self.role = board, role
         self.event_stream = self.board.listen(role)
         wait_until(f"the view of the {role}", lambda: any(
             message["op"] == "view" for message in list(self.event_stream.received)), TIMEOUT, every=0.005)
@@ -101,13 +100,8 @@ class Guard:
             self.nodes.write(site, text)
 
     def log_in(self, roles: dict[int, str]) -> list[Person]:
-        self.nodes.run("board", [self.nodes.program("vigie-board"), self.nodes.path("lyon", "board.toml"),
-                                 *(word for one in roles for word in ("--enter", self.nodes.person(one)))])
-
-        def links() -> list[str]:
-            return re.findall(r"(?m)^enter (\S+) ", self.nodes.log("board"))
-        wait_until("the board", lambda: len(links()) == len(roles), TIMEOUT)
-        people = [Person(link, role) for link, role in zip(links(), roles.values())]
+        server = self.nodes.start_board(people=roles)
+        people = [Person(server.log_in(person), role) for person, role in roles.items()]
         for person in people:
             self.cleanup.callback(person.event_stream.socket.abort)
         return people

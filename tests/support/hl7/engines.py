@@ -1,5 +1,12 @@
-"""TODO"""
+"""An AI engine: its entry in the directory, its feed and its results."""
+from hospitals import messages
 
+ENGINE = """
+[[engine]]
+name = "triage"
+raises_per_hour = 9
+finding = [{ code = "haemorrhage", ceiling = "p1" }]
+"""
 ENGINE_FEED = """
 [[feed]]
 name = "triage"
@@ -14,8 +21,12 @@ negative = ["NO"]
 """
 
 
+def engine_message(control_id, hospital, *segments):
+    header = {3: "TRIAGE", 4: "", 6: hospital, 10: control_id, 12: "2.5", 18: ""}
+    return messages.message("ORU^R01", *segments, msh=header).encode()
+
+
 def result(accession, value, patient=None, birth="19710305"):
     """MSH-10 is the accession number, so it repeats."""
-    return "\r".join((rf"MSH|^~\&|TRIAGE||VIGIE|CHGAP|||ORU^R01|{accession}|P|2.5",
-                      f"PID||P{patient or accession}|||ROUX^Anais||{birth}|F", f"OBR|1|{accession}",
-                      f"OBX|1|ST|bleed^^L||{value}||||||F", "")).encode()
+    return engine_message(accession, "CHGAP", f"PID||P{patient or accession}|||ROUX^Anais||{birth}|F",
+                          f"OBR|1|{accession}", f"OBX|1|ST|bleed^^L||{value}||||||F")

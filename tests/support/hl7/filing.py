@@ -1,28 +1,27 @@
-"""TODO"""
+"""For tests of how reports are filed: both directions of a feed, frame by frame."""
 import socket
 
 import federation
-from story import hl7_text
+from hospitals import messages, mllp
 from support.hl7.reports import FEED, TIMEOUT, Guard, decoded
 
 
 class Filing(Guard):
     def connect(self, site="lyon"):
-        mllp = socket.create_connection(("127.0.0.1", self.nodes.port(site, FEED)), TIMEOUT)
-        self.addCleanup(mllp.close)
-        return mllp
+        return self.enterContext(socket.create_connection((mllp.HOST, self.nodes.port(site, FEED)), TIMEOUT))
 
-    def exchange(self, *messages, site="lyon"):
+    def exchange(self, *frames, site="lyon"):
         """@return MSA-1 of the first answer."""
-        mllp = self.connect(site)
-        mllp.sendall(b"".join(map(hl7_text.framed, messages)))
-        return hl7_text.field(mllp.recv(65536)[1:], "MSA", 1)
+        connection = self.connect(site)
+        connection.sendall(mllp.framed(*frames))
+        return messages.field(next(mllp.received(connection), b""), "MSA", 1)
 
     def answer_with(self, frames):
-        def answer(connection, data):
-            self.results_connection = connection
+        """@param frames Gives the list of the hospital's answers to a message."""
+        def answer(data):
+            connection = self.results_connection = self.hospital.serving.connection
             self.hospital.received.append(decoded(data))
-            connection.sendall(b"".join(map(hl7_text.framed, frames(decoded(data)))))
+            connection.sendall(mllp.framed(*frames(decoded(data))))
         self.hospital.answer = answer
 
     def has_tasks(self, exam, *tasks):

@@ -1,21 +1,20 @@
-"""TODO"""
+"""A federation that reports to one hospital, which parses each message with python3-hl7."""
 import re
-import socket
 import threading
 
 import hl7
 
 from federation import wait_until
-from story import hl7_text
+from hospitals import messages, mllp
 from support.case import EndToEnd
 
 FEED = "ch-gap-ris"
-ENCODINGS = {"UNICODE UTF-8": "utf-8", "8859/1": "latin-1", "8859/15": "iso8859-15", "ASCII": "ascii"}
 TIMEOUT = 90
 
 
 def decoded(data):
-    return hl7.parse(data.decode(ENCODINGS[hl7_text.field(data, "MSH", 18)]))
+    """Unlike messages.decoded(), it fails unless MSH-18 names the character set."""
+    return hl7.parse(data.decode(messages.ENCODINGS[messages.field(data, "MSH", 18)]))
 
 
 def value(message, segment, number):
@@ -33,48 +32,32 @@ def text_of(message):
 
 
 def order(number, control="NW", procedure="TDM abdomen", name="ROUX^Anaïs", charset="UNICODE UTF-8"):
-    head = rf"MSH|^~\&|RIS|CHGAP|VIGIE|GARDE|||ORM^O01|{control}-{number}|P|2.5.1||||||{charset}"
-    text = "\r".join((head, f"PID|1||P{number}^^^CHGAP^PI||{name}^^^^^L||19710305|F", "PV1|1|E",
-                      f"ORC|{control}|{number}", f"OBR|1|{number}||T1^{procedure}^L" + "|" * 20 + "CT", ""))
-    return text.encode(ENCODINGS.get(charset, "latin-1"))
+    """The same number and ORC-1 give the same control id. Without a `charset`, it is in Latin-1."""
+    text = messages.order(number, control=control, msh={10: f"{control}-{number}", 18: charset},
+                          pid={5: f"{name}^^^^^L"}, obr={4: f"T1^{procedure}^L"})
+    return text.encode(messages.ENCODINGS.get(charset, "latin-1"))
 
 
-class Hospital:
+class Hospital(mllp.Receiver):
     """Keeps what it receives. `rejections` holds, by order number, the answers to give before AA."""
 
     def __init__(self):
         self.received, self.rejections, self.is_silent = [], {}, False
-        self.socket = socket.create_server(("127.0.0.1", 0))
-        threading.Thread(target=self.listen, daemon=True).start()
+        self.serving = threading.local()  # within `answer`, its `connection` is that of the message
+        super().__init__(answer=self.acknowledge)
 
-    def listen(self):
-        try:
-            while True:
-                threading.Thread(target=self.serve, args=(self.socket.accept()[0],), daemon=True).start()
-        except OSError:
-            pass  # the test has closed the socket
+    def _serve(self, connection):
+        self.serving.connection = connection
+        super()._serve(connection)
 
-    def serve(self, connection):
-        data = b""
-        with connection:
-            try:
-                while piece := connection.recv(65536):
-                    *frames, data = (data + piece).split(hl7_text.END)
-                    for frame in frames:
-                        self.answer(connection, frame[frame.find(hl7_text.START) + 1:])
-            except OSError:
-                pass  # the node has hung up
-
-    def answer(self, connection, data):
+    def acknowledge(self, data):
         if self.is_silent:
-            return
+            return None
         message = decoded(data)
         waiting = self.rejections.get(value(message, "ORC", 2))
         code, error = waiting.pop(0) if waiting else ("AA", "0")
         self.received.append(message)
-        connection.sendall(hl7_text.framed(
-            f"MSH|^~\\&|RIS|CHGAP|VIGIE|GARDE|||ACK|A1|P|2.5.1\rMSA|{code}|{value(message, 'MSH', 10)}\r"
-            f"ERR|||{error}\r".encode()))
+        return messages.acknowledgement(data, code, "", f"ERR|||{error}")
 
     def about(self, number, count=1):
         """All messages about an order, once there are `count`."""
@@ -89,20 +72,17 @@ class Guard(EndToEnd):
     sites = ("lyon",)
 
     def setUp(self):
-        self.hospital = Hospital()
-        self.addCleanup(self.hospital.socket.close)
+        self.hospital = self.enterContext(Hospital())
         self.nodes = self.federation(*self.sites)
         # The default reader lacks the skill for an abdomen, so each offer would wait for `relax_any`.
         self.nodes.edit("directory.toml", (r"(?m)^relax_any = .*", 'relax_any = "100 ms"'))
-        address = f'results = "mllp://127.0.0.1:{self.hospital.socket.getsockname()[1]}"'
+        address = f'results = "{self.hospital.url}"'
         for site in self.sites:
             self.nodes.write(site, re.sub(r"(?m)^results = .*", address, self.nodes.text(site)))
 
     def send(self, message, site="lyon"):
         """@return The exam that the acknowledgement names."""
-        with socket.create_connection(("127.0.0.1", self.nodes.port(site, FEED)), TIMEOUT) as mllp:
-            mllp.sendall(hl7_text.framed(message))
-            answer = mllp.recv(65536).decode("latin-1")
+        answer = mllp.send_to(self.nodes.port(site, FEED), message).decode("latin-1")
         self.assertIn("MSA|AA|", answer)
         return re.search(r"exam=(\S+)", answer)[1]
 

@@ -1,14 +1,12 @@
 """The hospitals' receiving systems: a repeated MSH-10 is dropped, and otherwise the last message wins."""
-import contextlib
 import re
-import socket
 import time
 from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from hospitals import mllp
-from story.hl7_text import control_id, field, segments
+from hospitals.messages import acknowledgement, field
+from story.hl7_text import segments
 from support.alarms.records import Records
 
 #: Answers other than an MSA-1: the message, or only its acknowledgement, is lost on the way.
@@ -30,32 +28,30 @@ def parsed(message: bytes) -> Received:
     control = field(message, "ORC", 1)
     kind = ("withdrawal" if "W" in statuses else "protocol" if control == "OK"
             else "report" if field(message, "OBR", 25) in ("F", "C") else control)
-    return Received(time.monotonic(), control_id(message), field(message, "ORC", 2).split("^")[0],
+    return Received(time.monotonic(), field(message, "MSH", 10), field(message, "ORC", 2).split("^")[0],
                     frozenset(one.split("^")[0] for one in field(message, "PID", 3).split("~")), kind,
                     " ".join(re.findall(r"Repere \d+", message.decode("latin-1"))))
 
 
 class Charts(Records):
     def __init__(self, port: int):
-        self.answer: Callable[[Received], str] = lambda _: "AA"
+        self.fate: Callable[[Received], str] = lambda _: "AA"
         self.tries: dict[str, list[Received]] = defaultdict(list)  # by order number
         self.accepted: dict[str, list[Received]] = defaultdict(list)
         self.ids: set[str] = set()
         self.duplicates = 0
         super().__init__(port)
 
-    def serve(self, connection: socket.socket) -> None:
-        with connection, contextlib.suppress(ConnectionError):
-            for message in map(parsed, mllp.received(connection)):
-                with self.pause:
-                    code = self.take(message)
-                if code not in (LOST, UNANSWERED):
-                    text = "" if code == "AA" else "Unknown error"
-                    mllp.send(connection, ("MSH|^~\\&|DPI||VIGIE|GARDE|||ACK|1|P|2.5.1\r"
-                                           f"MSA|{code}|{message.control_id}|{text}\r").encode())
+    def acknowledge(self, message: bytes) -> str | None:
+        received = parsed(message)
+        with self.pause:
+            code = self.take(received)
+        if code in (LOST, UNANSWERED):
+            return None
+        return acknowledgement(message, code, "" if code == "AA" else "Unknown error")
 
     def take(self, message: Received) -> str:
-        code = self.answer(message)
+        code = self.fate(message)
         if message.control_id in self.ids:
             self.duplicates += 1
         elif code in ("AA", UNANSWERED):

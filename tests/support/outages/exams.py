@@ -2,8 +2,6 @@
 import contextlib
 import itertools
 import math
-import re
-import socket
 import time
 from collections.abc import Callable
 from dataclasses import replace
@@ -11,10 +9,10 @@ from typing import Any
 
 from federation import wait_until
 from federation.board import Refused
-from hospitals import mllp, traffic
+from hospitals import traffic
 from hospitals.stories import Patient, Story
-from story.hl7_text import field
 from support.alarms.guard import TIMEOUT, Guard, Json, Person
+from support.hl7.sender import send_to_any
 
 from .charts import Charts
 
@@ -28,21 +26,12 @@ class ProtocolGuard(Guard):
         super().configure()
         for site in self.nodes.sites:
             self.nodes.edit(f"{site}/site.toml", ('protocol_ack = "none"', 'protocol_ack = "client"'))
-        self.ports = {(site, feed["name"]): int(feed["listen"].rpartition(":")[2])
-                      for site in self.nodes.sites for feed in self.nodes.toml(site, "site.toml")["feed"]}
 
     def deliver(self, message: traffic.Message) -> str:
         """Tries the hospital's centres in turn. @return The exam that the acknowledgement names."""
-        sites = itertools.cycle(self.entry_nodes[message.hospital])
-
-        def attempt() -> bytes:
-            address = "127.0.0.1", self.ports[next(sites), message.hospital + "-ris"]
-            with contextlib.suppress(OSError), socket.create_connection(address, TIMEOUT) as connection:
-                return mllp.exchange(connection, message.payload)
-            return b""
-        ack = wait_until(f"a centre to accept {message.what}", attempt, TIMEOUT, every=0.005)
-        assert field(ack, "MSA", 1) == "AA", (message.what, ack)
-        return "".join(re.findall(r"exam=(\S+)", field(ack, "MSA", 3)))
+        feed, sites = message.hospital + "-ris", self.entry_nodes[message.hospital]
+        ports = [self.nodes.port(site, feed) for site in sites]
+        return ",".join(send_to_any(ports, message.payload, TIMEOUT))
 
     def is_lost(self, site: str) -> bool:
         kinds = [event["kind"] for event in self.observer.events("")

@@ -1,4 +1,4 @@
-"""The scenarios of pacs_busy_test.py, written like those of pacs_scenarios.py. All patients are fictitious.
+"""The scenarios of pacs_busy_test.py, written like those of scenarios.py. All patients are fictitious.
 
 `sender` is the issuer or institution of a series, whichever tells the hospitals apart. None leaves it out.
 """

@@ -1,10 +1,10 @@
 """Real nodes with a PACS gateway and an automatic regulator, for the imaging tests."""
 import itertools
 
-import hospital
-
 from federation import ASSISTANT, gateway, wait_until
 from federation.desk import Desk
+from hospitals import messages
+from support.hl7.sender import send_to_any
 from support.nodes import Nodes
 
 TIMEOUT = 90
@@ -21,18 +21,22 @@ def wait(what, check, every=0.2):
     return wait_until(what, check, TIMEOUT, every=every)
 
 
+def header(control_id, place):
+    return {4: place.replace("-", "").upper(), 10: control_id}
+
+
+def identity(patient):
+    return {3: f"{patient}^^^IPP^PI", 5: f"{NAME}^^^^^L", 7: BIRTH_DATE}
+
+
 def order_message(number, accession, patient, place="ch-gap", status="", uid="", modality="CT",
                   procedure=""):
     """@param status ORC-5; CM reports the exam as done."""
     head = {"CT": "ACQK001^TDM crâne sans injection^CCAM", "MR": "ACQN001^IRM crâne sans injection^CCAM"}
-    obr = ["OBR", "1", number, "", procedure or head[modality], *[""] * 20]
-    obr[18], obr[24] = accession, modality
-    control, facility = "SC" if status else "NW", place.replace("-", "").upper()
-    return "\r".join((
-        rf"MSH|^~\&|RIS|{facility}|VIGIE|GARDE|||ORM^O01|{control}{number}|P|2.5.1||||||UNICODE UTF-8",
-        f"PID|1||{patient}^^^IPP^PI||{NAME}^^^^^L||{BIRTH_DATE}|F", "PV1|1|E",
-        f"ORC|{control}|{number}|||{status}", "|".join(obr),
-        *([f"ZDS|{uid}^RIS^Application^DICOM"] if uid else []), "")).encode()
+    control, study = "SC" if status else "NW", [f"ZDS|{uid}^RIS^Application^DICOM"] if uid else []
+    return messages.order(number, *study, control=control, msh=header(control + number, place),
+                          pid=identity(patient), orc={5: status},
+                          obr={4: procedure or head[modality], 18: accession, 24: modality}).encode()
 
 
 class Service(Nodes):
@@ -55,18 +59,15 @@ class Service(Nodes):
         return made
 
     def send(self, message, place="ch-gap"):
-        listeners = [(site, "127.0.0.1", self.port(site, place + "-ris")) for site in self.sites
-                     if site in self.running]
-        ack = hospital.send(message, listeners, TIMEOUT).ack
-        assert ack.accepted, ack.error
-        return ack.exams()[0]
+        ports = [self.port(site, place + "-ris") for site in self.sites if site in self.running]
+        return send_to_any(ports, message, TIMEOUT)[0]
 
     def order(self, accession, patient, place="ch-gap", uid=""):
         return self.send(order_message(f"N{next(NUMBERS)}", accession, patient, place, uid=uid), place)
 
     def merge(self, former: str, current: str, place: str = "ch-gap") -> None:
-        message = order_message(f"M{next(NUMBERS)}", "", current, place).replace(b"ORM^O01", b"ADT^A40")
-        self.send(b"\r".join((*message.split(b"\r")[:2], f"MRG|{former}^^^IPP^PI".encode())), place)
+        segments = messages.patient(current, identity(current)), f"MRG|{former}^^^IPP^PI"
+        self.send(messages.message("ADT^A40", *segments, msh=header(f"M{next(NUMBERS)}", place)), place)
 
     def phone(self, patient: str, place: str = "ch-gap") -> str:
         """A request that the assistant takes by phone, and that has no accession number."""
