@@ -17,7 +17,7 @@ sys.path[:0] = [HERE, os.path.join(ROOT, "ops")]
 
 import report  # noqa: E402
 from faults import FAULTS  # noqa: E402
-from federation import stop  # noqa: E402
+from federation import Trouble, stop  # noqa: E402
 from network import Loopback, Namespaces, NotPermitted  # noqa: E402
 from rig import Rig  # noqa: E402
 from shim import compile_shim  # noqa: E402
@@ -155,11 +155,16 @@ class Run:
         print(json.dumps(result) if self.args.json else report.text(result), flush=True)
         return 0 if result["ok"] else 1
 
-    def close(self, code: int) -> None:
+    def close(self, code: int) -> int:
+        """@return The exit code: 1 instead of 0 if a journal does not replay."""
         if self.rig:
             self.rig.watch.end()
         if self.federation:
-            self.federation.end()
+            try:
+                self.federation.end()
+            except Trouble as why:
+                print(f"chaos: {why}", file=sys.stderr)
+                code = code or 1
             self.federation.unmount(keep=code == 1 and not self.is_evidence)
         if self.net:
             self.net.close()
@@ -168,6 +173,7 @@ class Run:
             shutil.move(self.folder, kept)
             print(f"chaos: evidence kept in {kept}", file=sys.stderr)
         shutil.rmtree(self.work, ignore_errors=True)
+        return code
 
 
 def main() -> int:
@@ -191,7 +197,7 @@ def main() -> int:
     finally:
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
             signal.signal(number, signal.SIG_IGN)  # the clearing up is not to be cut short
-        run.close(code)
+        code = run.close(code)
     return code
 
 

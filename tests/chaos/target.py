@@ -113,7 +113,8 @@ class Target(Federation):
                 and (everywhere or c.reaches_all)]
 
     def end(self) -> None:
-        """Whatever still runs, at once."""
+        """Kills whatever still runs. @raise Trouble A journal does not replay."""
         kill(*(client.process for client in self.clients))
         for node in self.nodes.values():
             node.kill()
+        super().end()

@@ -107,17 +107,23 @@ class Run:
             print(f"drills: {name}: {why}", file=sys.stderr)
         return 1 if self.failed else 0
 
-    def close(self, code: int) -> None:
+    def close(self, code: int) -> int:
+        """@return The exit code: 1 instead of 0 if a journal does not replay."""
+        faults = []
         kept = self.args.keep or (self.work + ".kept" if code == 1 else "")
         if kept:
             os.makedirs(kept)
         for stage in self.stages:
             if kept:
                 subprocess.run(["cp", "--archive", stage.folder, os.path.join(kept, stage.name)], check=False)
-            stage.close()
+            faults += stage.close()
         if kept:
             print(f"drills: logs are in {kept}", file=sys.stderr)
+        if faults:
+            print("drills:", *faults, file=sys.stderr)
+            return code or 1
         shutil.rmtree(self.work, ignore_errors=True)
+        return code
 
 
 def main() -> int:
@@ -151,7 +157,7 @@ def main() -> int:
     finally:
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
             signal.signal(number, signal.SIG_IGN)  # the clearing up is not to be cut short
-        run.close(code)
+        code = run.close(code)
         sys.stdout.flush()
         sys.stderr.flush()
         os._exit(code)  # threads may still wait for calls

@@ -7,14 +7,13 @@ from centres import line_is_cut, line_is_repaired
 from drill import At, Drill, pages_of
 from federation import Trouble, wait_until
 from federation.cut import shorten_timers, wait_for_state
+from hospitals import messages, mllp
 from scene import BOTH_PHONES, CHECK, Scene, hospital_listens
 from stage import OFFICE, Stage
 
 SITES, CENTRE, READER, TIMER_SECONDS = ("lyon", "bordeaux", "marseille"), "marseille", "107", 10
 REQUESTER = 501  # of a hospital of that centre
 STATE = At(CENTRE, "vigie local", asks_own_node=True)
-CANCEL = (b"\x0bMSH|^~\\&|RIS|ch-gap|VIGIE|GARDE|||ORM^O01|DRILL-1|P|2.5.1\r"
-          b"PID|1||1^^^ch-gap^PI||ESSAI^Un||19700101|F\rORC|CA|UNKNOWN\rOBR|1|UNKNOWN\r\x1c\r")
 
 
 def timers_are_short(stage: Stage) -> None:
@@ -84,25 +83,23 @@ def reader_signs(stage: Stage) -> None:
 def unknown_order_is_cancelled(stage: Stage) -> None:
     """A centre that works alone acknowledges the cancellation of an unknown order, and returns."""
     centre_works_alone(stage)
-    send(stage, CANCEL, b"ack=LOCAL")
+    send(stage, messages.order("UNKNOWN", control="CA", obr={4: "", 24: ""}), b"ack=LOCAL")
     line_is_repaired(stage)
 
 
-def send(stage: Stage, message: bytes, expected: bytes) -> None:
-    with stage.net.connect(CENTRE, stage.port(CENTRE, "ch-gap-ris"), 10) as mllp:
-        mllp.sendall(message)
-        if expected not in (reply := mllp.recv(4096)):
+def send(stage: Stage, message: str, expected: bytes) -> None:
+    with stage.net.connect(CENTRE, stage.port(CENTRE, "ch-gap-ris"), 10) as connection:
+        if expected not in (reply := mllp.exchange(connection, message)):
             raise Trouble(f"the message was answered {reply!r}")
 
 
 def side_changes_during_a_cut(stage: Stage) -> None:
     """A centre that works alone acknowledges a change of side to an earlier order."""
-    def order(control: bytes, side: bytes) -> bytes:
-        head = CANCEL.split(b"ORC|")[0].replace(b"DRILL-1", b"DRILL-" + side)
-        return b"%sORC|%s|SIDE\rOBR|1|SIDE||ZBQK002^Thorax^CCAM%s\r\x1c\r" % (head, control, b"|" * 42 + side)
-    send(stage, order(b"NW", b"L"), b"MSA|AA")
+    def order(control: str, side: str) -> str:
+        return messages.order("SIDE", control=control, obr={4: "ZBQK002^Thorax^CCAM", 24: "", 46: side})
+    send(stage, order("NW", "L"), b"MSA|AA")
     centre_works_alone(stage)
-    send(stage, order(b"XO", b"R"), b"ack=LOCAL")
+    send(stage, order("XO", "R"), b"ack=LOCAL")
 
 
 def disk_is_lost_during_a_cut(stage: Stage) -> None:

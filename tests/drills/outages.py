@@ -169,7 +169,7 @@ def play(name: str, bin_dir: str) -> bool:
     finally:
         if stage.faults:
             shutil.copytree(folder, folder + ".kept", symlinks=True, ignore=shutil.ignore_patterns("data*"))
-        stage.close()
+        stage.faults += stage.close()
     stage.announce(f"FAILED, see {folder}.kept: " + "; ".join(stage.faults) if stage.faults else "passed")
     return not stage.faults
 

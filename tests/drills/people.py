@@ -8,6 +8,7 @@ from pathlib import Path
 
 from drill import At, Drill, Types
 from federation import Trouble
+from hospitals import messages, mllp
 from scene import BOTH_PHONES, Scene, accept, exam, hospital_listens, ready, work
 from stage import OFFICE, Stage
 
@@ -67,12 +68,9 @@ def hospital_is_silent(_stage: Stage) -> None:
 
 
 def is_order_taken(stage: Stage, control_id: str) -> bool:
-    order = "\r".join([rf"MSH|^~\&|RIS|XYZ_RADIOLOGY|VIGIE|GARDE|20260101||ORM^O01|{control_id}|P|2.5.1",
-                       "PID|1||123^^^X^PI||X^Y", "PV1|1|E", "ORC|NW|S1",
-                       "OBR|1|S1||TDM^TDM^L" + "|" * 20 + "CT", ""])
+    order = messages.order("S1", msh={4: "XYZ_RADIOLOGY", 10: control_id}, pid={3: "123^^^X^PI"})
     with stage.net.connect("lyon", stage.port("lyon", "mesa-xyz-ris"), 10) as connection:
-        connection.sendall(b"\x0b" + order.encode() + b"\x1c\r")
-        return b"MSA|AA" in connection.recv(65536)
+        return b"MSA|AA" in mllp.exchange(connection, order)
 
 
 def order_is_refused(stage: Stage) -> None:

@@ -219,14 +219,20 @@ class Stage(Target):  # type: ignore[misc]
         with open(self.path("typed"), "a", encoding="utf-8") as file:
             file.write(f"--- {what}\n{output}\n")
 
-    def close(self, keep_files: bool = False) -> None:
+    def close(self, keep_files: bool = False) -> list[str]:
+        """@return The failure of the journals' replay, if any. The files are then kept."""
         kill(*(desk.process for desk in self.desks.values()), *self.running.values())
-        self.end()
+        faults = []
+        try:
+            self.end()
+        except Trouble as trouble:
+            faults.append(str(trouble))
         for name in self.net.made:  # whoever still works there by themselves
             for number in run("ip", "netns", "pids", name).split():
                 with suppress(ProcessLookupError):
                     os.kill(int(number), signal.SIGKILL)
-        self.unmount(keep=False)
+        self.unmount(keep=bool(faults))
         self.net.close()
-        if not keep_files:
+        if not keep_files and not faults:
             shutil.rmtree(self.folder, ignore_errors=True)
+        return faults

@@ -16,7 +16,8 @@ import yaml  # type: ignore[import]
 
 sys.dont_write_bytecode = True
 from alert_scenarios import KINDS, scenario_cases  # noqa: E402
-from pages_test import ROOT, anchors  # noqa: E402
+from headings import anchors  # noqa: E402
+ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(ROOT / folder) for folder in ('tests/drills', 'tests/chaos', 'ops')]
 from alertmanagers import PEER_TIMEOUT, alertmanager_command, alertmanager_config, read_calls  # noqa: E402
 from drill import missing, pages_of, seconds  # noqa: E402

@@ -4,6 +4,8 @@ import pathlib
 import re
 import unittest
 
+from headings import anchors
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 DOCS = ROOT / 'ops/docs'
 FOLDERS = ('.ci', 'actors', 'config', 'messages', 'nodes', 'ops', 'storage', 'tests')
@@ -15,13 +17,7 @@ LINK = re.compile(r'\]\((?!\w+:)([^)\s#]*)(?:#([^)\s]*))?\)')
 
 def files() -> list[pathlib.Path]:
     found = [path for folder in FOLDERS for path in sorted((ROOT / folder).rglob('*'))]
-    return [path for path in found + sorted(ROOT.glob('*.*')) if path.is_file()]
-
-
-def anchors(page: pathlib.Path) -> set[str]:
-    """As GitHub makes them of headings."""
-    heads = re.findall(r'^#+ (.+)$', page.read_text(encoding='utf-8'), flags=re.M)
-    return {re.sub(r'[^\w -]', '', head).strip().lower().replace(' ', '-') for head in heads}
+    return [path for path in found + sorted(ROOT.glob('*.*')) if path.is_file() and path.suffix != '.pyc']
 
 
 class Pages(unittest.TestCase):

@@ -9,7 +9,7 @@ import unittest
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 NAME = re.compile(r"`([A-Z]\w+\.[A-Z]\w+|test_\w+|scenarios/\w+\.txt)`")
-DEFINED = re.compile(r"TEST(?:_F|_P)?\((\w+), *(\w+)|    def (test_\w+)")
+DEFINED = re.compile(r"TEST(?:_F|_P)?\((\w+), *(\w+)| *def (test_\w+)")
 NOT_IMPLEMENTED = "Not implemented."
 
 
@@ -22,6 +22,8 @@ def defined():
     """Name of each test and story: the comments that stand directly above it, or on its top."""
     tests = {}
     for path in glob.glob(os.path.join(ROOT, "tests", "**", "*_test.*"), recursive=True):
+        if "__pycache__" in path:
+            continue
         above = []
         for line in read(path).splitlines():
             found = DEFINED.match(line)

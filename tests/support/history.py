@@ -1,4 +1,4 @@
-"""TODO"""
+"""Gives a node days of simulated past work, for the tests of `vigie capacity`."""
 import json
 import subprocess
 
@@ -19,4 +19,4 @@ def give_history(nodes, days, exams_per_day, roster_days):
         history = json.loads(reply)["history"] if reply else {}
         return history.get("complete") and history["days"] >= days
     wait_until("the node to be ready", lambda: nodes.is_ready("lyon"), TIMEOUT)
-    wait_until("the search index", is_indexed, TIMEOUT)
+    wait_until("the search index", is_indexed, TIMEOUT, every=0.5)

@@ -1,4 +1,4 @@
-"""TODO"""
+"""A console of `vigie` on a pseudo-terminal, where a test types and reads as a person would."""
 import contextlib
 import os
 import pty
@@ -37,7 +37,7 @@ class Screen:
                 self.shown = re.sub(r"\x1b(\[[0-9;?]*[A-Za-z]|[()][A-Z0-9]|[=>])", "", text).replace("\r", "")
 
     def hang_up(self, last: str) -> None:
-        """The terminal goes away once `last` is typed; its echo is the last that look() waits for."""
+        """The terminal goes away once `last` is typed; its echo is the last that read_output() waits for."""
         gone, self.keyboard = self.keyboard, os.open(os.devnull, os.O_RDWR)
         os.write(gone, last.encode())
         os.close(gone)

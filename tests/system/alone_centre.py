@@ -1,5 +1,5 @@
 """A centre that can be cut off, with its regulator, its readers and two hospitals: the rig of
-`ops/check alone` and tests/e2e/alone_test.py."""
+`ops/check alone` and tests/e2e/cluster/alone_test.py."""
 import re
 import time
 from collections.abc import Iterable
@@ -9,7 +9,7 @@ import hl7_sender
 from federation import Federation, Trouble, kill, wait_until
 from federation.cut import TIMEOUT, Cuttable, wait_for_state
 from federation.desk import Desk
-from hl7_sender import segment
+from hospitals.messages import segment
 
 OVERSEAS, OVERSEAS_ROUND_TRIP = "reunion", 0.220
 REGULATOR = 201
@@ -41,8 +41,8 @@ class Ward(hl7_sender.Sender):
         super().__init__(nodes, site)
         self.port, self.facility, self.reply = nodes.port(site, f"{hospital}-ris"), hospital, ""
 
-    def exchange(self, frame: bytes, seconds: float) -> str:
-        self.reply = super().exchange(frame, seconds)
+    def exchange(self, message: str, seconds: float) -> str:
+        self.reply = super().exchange(message, seconds)
         return self.reply
 
     def send_alone(self, number: str, segments: list[str]) -> str:

@@ -1,12 +1,9 @@
 """Times the actions that take an exam through the web board, for `ops/check nine`."""
 import collections
-import re
 import time
-from pathlib import Path
 from typing import Any
 
-from federation import Federation, kill, wait_until
-from federation.board import Board
+from federation import Federation
 
 REQUESTER, REGULATOR, TECHNOLOGIST = 501, 201, 301
 
@@ -15,18 +12,11 @@ class BoardActions:
     """A board at one centre, with a requester, a regulator, a technologist and a reader logged in."""
 
     def __init__(self, nodes: Federation, site: str, reader: int):
-        self.nodes, self.reader, self.name = nodes, reader, f"board-{site}"
+        self.reader = reader
         self.times: dict[str, list[float]] = collections.defaultdict(list)
         people = (REQUESTER, REGULATOR, TECHNOLOGIST, reader)
-        files = {str(next(Path(nodes.path("people")).glob(f"{person}-*.toml"))): person for person in people}
-        nodes.run(self.name, [nodes.program("vigie-board"), nodes.path(site, "board.toml"),
-                              *(word for file in files for word in ("--enter", file))])
-
-        def links() -> list[tuple[str, str]]:
-            found = re.findall(r"(?m)^enter (\S+) (.*)$", Path(nodes.log_file(self.name)).read_text("utf-8"))
-            return found if len(found) == len(people) else []
-        self.boards = {files[file]: Board(link.partition("/enter/")[0]).enter(link)
-                       for link, file in wait_until("the board's links", links, 60)}
+        self.server = nodes.start_board(site, people)
+        self.boards = {person: self.server.log_in(person) for person in people}
         self.offers = self.boards[reader].listen("reader")
 
     def timed(self, person: int, path: str, **body: Any) -> dict[str, Any]:
@@ -36,7 +26,7 @@ class BoardActions:
         return reply
 
     def play_exam(self) -> None:
-        name = f"{self.name} {len(self.times['requests'])}"
+        name = f"{self.server.name} {len(self.times['requests'])}"
         patient = {"name": "ESSAI", "given": name, "birth_date": "1961-02-03", "sex": "F"}
         exam = self.timed(REQUESTER, "requests", id=name, modality="CT", region="head", urgency="p2",
                           question="Céphalées", phone="04 92 11 22 33", patient=patient)["exam"]
@@ -58,5 +48,5 @@ class BoardActions:
                 self.play_exam()
         finally:
             self.offers.close()
-            kill(self.nodes.running.pop(self.name))
+            self.server.kill()
         return {action: times[1:] for action, times in self.times.items()}  # the first opens the session

@@ -1,5 +1,5 @@
 """An ordinary evening on three nodes and their boards, beside faulty clients: the rig of `ops/check clients`
-and tests/e2e/clients_test.py.
+and tests/e2e/cluster/clients_test.py.
 
 One hospital sends strokes under a standing protocol, which are offered at once as P0. Another sends CTs,
 which regulators handle at each board in turn. Automatic readers sign both. The faulty clients and the strokes
@@ -20,7 +20,7 @@ import hl7_sender
 from alone_centre import Ward, expect, stroke
 from faulty_peers import NOTE_BYTES
 from federation import Trouble, kill, launch, stop, wait_until
-from federation.board import Board, Refused
+from federation.board import Refused
 from federation.cut import Cuttable
 from federation.desk import Desk
 from federation.ports import free_base
@@ -90,9 +90,9 @@ class Hospital(Ward):
         super().__init__(evening, evening.leader, name)
         self.node = evening.running[evening.leader]
 
-    def exchange(self, frame: bytes, seconds: float) -> str:
+    def exchange(self, message: str, seconds: float) -> str:
         expect(self.node.poll() is None, f"{self.site} has exited with {self.node.returncode}")
-        return super().exchange(frame, seconds)
+        return super().exchange(message, seconds)
 
 
 class Evening(Cuttable):
@@ -111,7 +111,8 @@ class Evening(Cuttable):
 
     def run(self, name: str, command: list[str]) -> None:
         # With autogroups, Linux compares priorities only within a session.
-        self.running[name] = launch(command, self.log_file(name), own_session=not self.is_timed)
+        self.running[name] = launch(command, self.log_file(name), self.variables,
+                                    own_session=not self.is_timed)
 
     def begin(self, profile: str) -> None:
         descriptors_max = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
@@ -144,31 +145,23 @@ class Evening(Cuttable):
                        '[[feed.procedure]]\ncode = "EAQH002"\npathway = "AVC-TDM v3"\n\n'))
 
     def staff(self) -> None:
-        for site, person in REGULATORS.items():
-            self.run(f"board-{site}", [self.program("vigie-board"), self.path(site, "board.toml"),
-                                       "--enter", self.person(person)])
+        self.boards = {site: self.start_board(site, [person]).log_in(person)
+                       for site, person in REGULATORS.items()}
         self.desks = [Desk(self, "read", "--person", str(person), "--patience", "3600", "--auto",
                            "--read-seconds", "0", log=self.log_file(f"read-{person}")) for person in READERS]
-        self.boards = {site: self.log_in(site) for site in SITES}
         self.screen = self.boards[self.leader].listen("regulator")
         for desk in self.desks:
             desk.hears("attached", self.timeout)
-
-    def log_in(self, site: str) -> Board:
-        log = Path(self.log_file(f"board-{site}"))
-        link = wait_until("a board", lambda: re.search(r"(?m)^enter ((http://[^/]+)\S+) ",
-                                                       log.read_text("utf-8")), self.timeout, str(log))
-        return Board(link[2]).enter(link[1])
 
     def end(self) -> None:
         for pool in (self.senders, self.regulating):
             pool.shutdown(wait=False, cancel_futures=True)
         kill(*(desk.process for desk in self.desks))
-        super().end()
         for desk in self.desks:
             desk.end()
         if self.screen:
             self.screen.close()
+        super().end()
 
     # --- ordinary work ----------------------------------------------------------------------------
 

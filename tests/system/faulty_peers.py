@@ -51,7 +51,7 @@ def send_all(port: int, frames: list[bytes]) -> None:
 def replay(folder: str, site: str, hospital: str, count: str) -> int:
     ward = Ward(Federation(folder, "", [site]), site, hospital)
     numbers = [f"R{os.getpid()}-{i}" for i in range(int(count))]
-    frames = [ward.frame(number, hl7_sender.order(number, NOTE_BYTES)) for number in numbers]
+    frames = [mllp.framed(ward.message(number, hl7_sender.order(number, NOTE_BYTES))) for number in numbers]
     shares = [frames[i::REPLAY_CONNECTIONS] for i in range(REPLAY_CONNECTIONS)]
     with ThreadPoolExecutor(REPLAY_CONNECTIONS) as pool:
         list(pool.map(lambda share: send_all(ward.port, share), shares))

@@ -3,12 +3,13 @@ import base64
 import itertools
 import random
 import re
-import socket
 import time
 import zlib
 from datetime import date, timedelta
 
 from federation import Federation, Trouble
+from hospitals import messages, mllp
+from hospitals.messages import segment
 
 RETRY_PAUSE = 0.02
 #: Changes to a site file under which a `ready` order needs no regulator and is offered at once.
@@ -20,10 +21,6 @@ _numbers = itertools.count(1)
 
 def new_number() -> str:
     return f"S{next(_numbers)}"
-
-
-def segment(name: str, fields: dict[int, str]) -> str:
-    return "|".join([name, *(fields.get(number, "") for number in range(1, max(fields) + 1))])
 
 
 def order(number: str, text_bytes: int = 0, *, ready: bool = False) -> list[str]:
@@ -47,24 +44,23 @@ class Sender:
         self.site, self.port = site, nodes.port(site, feed["name"])
         self.facility = feed["identifiers"][feed["establishments"][0]][-1]
 
-    def frame(self, patient: str, segments: list[str], kind: str = "ORM^O01") -> bytes:
-        header = (f"MSH|^~\\&|RIS|{self.facility}|VIGIE|GARDE|{time.strftime('%Y%m%d%H%M%S')}||{kind}|"
-                  f"{new_number()}|P|2.5.1")
+    def message(self, patient: str, segments: list[str], kind: str = "ORM^O01") -> str:
         # The node plans an order again when an exam with the same birth date changes meanwhile.
         born = date(1930, 1, 1) + timedelta(zlib.crc32(patient.encode()) % 25_000)
         identity = segment("PID", {3: f"{patient}^^^{self.facility}^PI", 5: f"ESSAI^{patient}",
                                    7: f"{born:%Y%m%d}", 8: "F"})
-        return ("\x0b" + "\r".join([header, identity, *segments]) + "\r\x1c\r").encode()
+        return messages.message(kind, identity, *segments,
+                                msh={4: self.facility, 7: time.strftime("%Y%m%d%H%M%S"), 18: ""})
 
     def send(self, patient: str, segments: list[str], seconds: float = 60,
              kind: str = "ORM^O01") -> list[str]:
         """Sends one message, and repeats it until it is acknowledged. @return The exam numbers.
 
         @raise Trouble The node rejected it, or did not acknowledge it within `seconds`."""
-        frame = self.frame(patient, segments, kind)
+        message = self.message(patient, segments, kind)
         end = time.monotonic() + seconds
         while (left := end - time.monotonic()) > 0:
-            reply = self.exchange(frame, left)
+            reply = self.exchange(message, left)
             if "MSA|AA|" in reply:
                 return re.findall(r"[A-Z]{3}-\w+", reply.partition("exam=")[2])
             if reply:
@@ -72,16 +68,9 @@ class Sender:
             time.sleep(RETRY_PAUSE)
         raise Trouble(f"{self.site} did not acknowledge an order within {seconds:.0f} s")
 
-    def exchange(self, frame: bytes, seconds: float) -> str:
+    def exchange(self, message: str, seconds: float) -> str:
         """The reply; empty if the connection was refused, reset or silent."""
-        reply = b""
         try:
-            with socket.create_connection(("127.0.0.1", self.port), seconds) as mllp:
-                mllp.sendall(frame)
-                while b"\x1c" not in reply:
-                    if not (more := mllp.recv(65536)):
-                        return ""
-                    reply += more
+            return mllp.send_to(self.port, message, seconds).decode("latin-1")
         except OSError:
             return ""
-        return reply.decode("latin-1")

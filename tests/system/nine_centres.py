@@ -4,7 +4,7 @@ import time
 from pathlib import Path
 
 import hl7_sender
-from federation import Federation, Trouble, kill, wait_until
+from federation import Federation, Trouble, wait_until
 from federation.ports import free_base
 from federation.wide_area import HOST, WideArea
 
@@ -80,8 +80,10 @@ class NineCentres(Federation):
                        self.log_file(site), 0.2)
 
     def end(self) -> None:
-        kill(*self.running.values())
-        self.network.close()
+        try:
+            super().end()
+        finally:
+            self.network.close()
 
     def metric(self, site: str, name: str) -> float:
         try:

@@ -4,10 +4,8 @@ import pathlib
 import shlex
 
 import hl7_sender
+from federation import ASSISTANT, Trouble, wait_until
 from federation.board import Board, Refused
-from federation import ASSISTANT
-from federation import Trouble
-from federation import wait_until
 from support.nodes import Nodes
 
 SITE, PATIENT = "lyon", "TEMOIN"
@@ -43,19 +41,19 @@ class ReleasedData:
         board = self.start_board()
         nodes.vigie(*shlex.split(board.ask("enrol", self.account)["command"])[1:])
         self.log_in(board).ask(f"drafts/{self.exam}", DRAFT, "PUT")
-        nodes.stop("board")
+        nodes.stop(self.server.name)
 
     def start_board(self) -> Board:
-        nodes = self.nodes
-        nodes.run("board", [nodes.program("vigie-board"), nodes.path(SITE, "board.toml")])
-        board = Board("http://" + nodes.toml(SITE, "board.toml")["listen"])
+        """Waits for a reply, because the boards of early releases do not log their start."""
+        self.server = self.nodes.start_board(SITE, wait=False)
+        board = Board(self.server.address)
 
         def answers() -> bool:
             try:
                 return bool(board.opener.open(board.address, timeout=10).read())
             except OSError:
                 return False
-        wait_until("the board", answers, 60, nodes.log_file("board"))
+        wait_until("the board", answers, 60, self.nodes.log_file(self.server.name))
         return board
 
     def log_in(self, board: Board) -> Board:
@@ -109,7 +107,7 @@ class ReleasedData:
         require(self.restore("by-newer") == self.backup_index, "the older backup restores to another index")
         draft = self.log_in(self.start_board()).ask(f"drafts/{self.exam}")
         require(draft["content"] == DRAFT, f"the older board's draft is now {draft}")
-        self.nodes.stop("board")
+        self.nodes.stop(self.server.name)
 
     def turn_on_privacy(self) -> None:
         if not self.was_private:

@@ -1,15 +1,14 @@
 """For `ops/check upgrade`: a hospital gets its protocols before and after the level rises."""
 import contextlib
-import socket
 
-from support.hl7.reports import FEED, TIMEOUT, Hospital, order
-from hospitals import mllp
-from story.hl7_text import Ack
-from federation import Trouble
-from federation import kill
-from federation import wait_until
+from federation import kill, wait_until
 from federation.desk import Desk
+from hospitals import messages, mllp
+from story.hl7_text import Ack
 from support.nodes import Nodes
+
+FEED = "ch-gap-ris"
+TIMEOUT = 90  # seconds; only a hang reaches it
 
 
 def check(nodes: Nodes, new: str) -> None:
@@ -19,21 +18,22 @@ def check(nodes: Nodes, new: str) -> None:
         nodes.start(site)
 
     def has_protocol(text: str) -> None:
-        wait_until(f"the protocol ({text})", lambda: text in str(hospital.about("U1")[-1]), TIMEOUT)
+        wait_until(f"the protocol ({text})",
+                   lambda: hospital.messages and text in messages.decoded(hospital.messages[-1]), TIMEOUT)
 
-    hospital = Hospital()
-    results = f'results = "mllp://127.0.0.1:{hospital.socket.getsockname()[1]}"'
+    hospital = mllp.Receiver()
+    results = f'results = "{hospital.url}"'
     for site in nodes.sites:
         nodes.edit(f"{site}/site.toml", (r"(?m)^results = .*", results),
                    ('protocol_ack = "none"', 'protocol_ack = "client"'))
     with contextlib.ExitStack() as cleanup:
-        cleanup.callback(hospital.socket.close)
+        cleanup.callback(hospital.close)
         cleanup.callback(nodes.end)
         nodes.start()
         nodes.bin = new
         upgrade("marseille")  # the hospital's home centre
-        with socket.create_connection(("127.0.0.1", nodes.port("marseille", FEED)), TIMEOUT) as line:
-            (exam,) = Ack(mllp.exchange(line, order("U1"))).exams()
+        order = messages.order("U1", procedure="TDM abdomen")
+        (exam,) = Ack(mllp.send_to(nodes.port("marseille", FEED), order, TIMEOUT)).exams()
         nodes.vigie("regulate", "--auto", "--count", "1", "--think-seconds", "0")
         has_protocol("ORC|OK")
         upgrade("lyon")

@@ -1,13 +1,12 @@
 """`vigie capacity`, the staffing page and the forecast, on a real node that has served for eight days."""
 import datetime
-import os
 import re
 import zoneinfo
 
 import openpyxl
+import pytest
 
-from federation import wait_until
-from federation.board import Board, Refused
+from federation.board import Refused
 from federation.browser import Browser
 from support.case import EndToEnd
 from support.history import TIMEOUT, give_history
@@ -15,20 +14,17 @@ from support.history import TIMEOUT, give_history
 READER, HEAD = 101, 401
 
 
-def serve(nodes, *people):
-    """Starts the board. Returns each person's login link."""
-    files = [nodes.person(person) for person in people]
-    nodes.run("board", [nodes.program("vigie-board"), nodes.path("lyon", "board.toml"),
-                        *(("--pages", os.environ["VIGIE_PAGES"]) if "VIGIE_PAGES" in os.environ else ()),
-                        *(word for file in files for word in ("--enter", file))])
-
-    def printed():
-        links = re.findall(r"(?m)^enter (\S+) ", nodes.log("board"))
-        return links if len(links) == len(people) else None
-    return wait_until("the board", printed, TIMEOUT)
-
-
 class Capacity(EndToEnd):
+    @pytest.mark.short
+    def test_a_small_history_gives_a_plan(self):
+        nodes = self.federation("lyon")
+        nodes.start()
+        give_history(nodes, 8, 30, 1)
+        study = nodes.ask("capacity", "--days", "1", code=None, patience=TIMEOUT)
+        self.assertEqual(study["history"]["quality"], "limited")
+        self.assertEqual(len(study["plan"]["hours"]), 7 * 24)
+        self.assertGreater(max(hour["readers"] for hour in study["plan"]["hours"]), 0)
+
     def test_from_a_nodes_history_to_the_screens(self):
         self.nodes = self.federation("lyon")
         self.nodes.start()
@@ -41,7 +37,8 @@ class Capacity(EndToEnd):
 
     def check_command(self, today):
         workbook = self.nodes.path("capacity.xlsx")
-        study = self.nodes.ask("capacity", "--out", workbook, "--urgency", "p0", "--language", "fr", code=75)
+        study = self.nodes.ask("capacity", "--out", workbook, "--urgency", "p0", "--language", "fr", code=75,
+                               patience=TIMEOUT)
         history, plan = study["history"], study["plan"]
         self.assertEqual(history["quality"], "limited")
         self.assertEqual((history["exams_by_urgency"][0], plan["hours"][20]["by_urgency"][0]), (0, None))
@@ -67,7 +64,8 @@ class Capacity(EndToEnd):
             self.assertGreater(miss["delayed_percent"], study["tolerance_percent"])
             self.assertIn(("{hour:02}:00-{hour:02}:59".format(**miss), miss["urgency"].upper()), summary)
         later = (today + datetime.timedelta(days=40)).strftime("%d/%m/%Y")
-        text = self.nodes.vigie("capacity", "--growth", "20", "--days", "1", "--from", later)
+        text = self.nodes.vigie("capacity", "--growth", "20", "--days", "1", "--from", later,
+                                patience=TIMEOUT)
         self.assertIn("NO SHIFT IS PUBLISHED for 1 night from", text)
         self.assertNotIn("sufficient", text)
         self.assertIn("the history is short", text)
@@ -77,22 +75,21 @@ class Capacity(EndToEnd):
         return worst["date"]
 
     def check_board(self, thin_night):
-        head, reader = serve(self.nodes, HEAD, READER)
-        address = head.partition("/enter/")[0]
+        board = self.nodes.start_board(people=(HEAD, READER))
         with Browser(1366, 768) as browser:
-            browser.open(head)
+            browser.open(board.link(HEAD))
             browser.reads("+1 radiologue dans 15 min", TIMEOUT)
-            browser.open(address + "/#capacity")
+            browser.open(board.address + "/#capacity")
             browser.reads("Radiologues nécessaires par heure", TIMEOUT)
             self.assertIn("Sous-effectif", browser.run(
                 "return document.querySelector(arguments[0]).innerText", f"[data-key='{thin_night}']"))
             self.assertEqual(browser.complaints(), [])
-        api = Board(address).enter(head)
+        api = board.log_in(HEAD)
         for path, key in (("capacity", "study"), ("capacity/forecast", "next_hour")):
             reply = api.ask(path)
             self.assertIn(key, reply)
             with self.assertRaises(Refused) as refused:  # although the board has the result
-                Board(address).enter(reader).ask(path)
+                board.log_in(READER).ask(path)
             self.assertEqual(refused.exception.status, 403)
         for query in ("growth=much", "growth=900", "zone=Mars/Olympus", "close=atlantis"):
             with self.assertRaises(Refused) as refused:

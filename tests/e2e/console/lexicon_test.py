@@ -3,12 +3,15 @@ import json
 import subprocess
 import unittest
 
+import pytest
+
 from support.programs import ROOT, bin_dir
 
 LEXICON = ROOT / "messages/clinical/lexicon.txt"
 SENTENCE = "Pas d'allergie, créatinine à 13 mg/L"
 
 
+@pytest.mark.short
 class Lexicon(unittest.TestCase):
     def read(self, *arguments: str | bytes, code: int = 0) -> str:
         command = [f"{bin_dir()}/vigie", "lexicon", *arguments]

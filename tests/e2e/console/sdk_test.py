@@ -4,8 +4,9 @@ import tarfile
 import tempfile
 from pathlib import Path
 
-from public_names.releases import released, versions
+import pytest
 
+from public_names.releases import released, versions
 from support.case import EndToEnd
 from support.programs import ROOT, bin_dir
 
@@ -18,6 +19,7 @@ class ReleasedExample(EndToEnd):
         self.assertEqual(ran.returncode, 0, ran.stdout + ran.stderr)
         return ran.stdout
 
+    @pytest.mark.short
     def test_it_builds_with_every_released_version_number_and_queries_a_node(self):
         work = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="vigie-sdk-")))
         self.succeed("cmake", "--install", Path(bin_dir()).parent, "--prefix", work / "usr",

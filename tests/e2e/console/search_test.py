@@ -6,12 +6,14 @@ import datetime
 import json
 import os
 import pathlib
-import socket
 import subprocess
+
+import pytest
 
 from federation import wait_until
 from federation.board import Refused
 from federation.browser import Browser
+from hospitals import messages, mllp
 from support.board.world import ASSISTANT, SITE, TIMEOUT, World
 from support.case import EndToEnd
 
@@ -25,7 +27,7 @@ class WithExams(EndToEnd):
 
     @classmethod
     def setUpClass(cls):
-        cls.world = World((SIGNER, READER, SUPPORT, GAP, PAU), os.environ.get("VIGIE_PAGES", ""))
+        cls.world = World((SIGNER, READER, SUPPORT, GAP, PAU))
         cls.addClassCleanup(cls.world.end)
         cls.nodes = cls.world.nodes
         cls.nodes.edit("directory.toml", ('close_after = "12 h"', 'close_after = "1 s"'))
@@ -49,17 +51,10 @@ class WithExams(EndToEnd):
 
     @classmethod
     def order(cls, number, name, patient, born):
-        message = "\r".join((
-            f"MSH|^~\\&|RIS|CH-GAP|VIGIE|LYON|20260101120000||ORM^O01^ORM_O01|M{number}|P|2.5.1||||||"
-            "UNICODE UTF-8",
-            f"PID|1||{patient}^^^CH-GAP^PI||{name}^^^^^L||{born}|F",
-            f"ORC|NW|ORD-{number}^CH-GAP",
-            f"OBR|1|ORD-{number}^CH-GAP||ACQK001^Scanner du crâne^CCAM{'|' * 14}ACC-{number}{'|' * 6}CT", ""))
-        with socket.create_connection(("127.0.0.1", cls.nodes.port(SITE, "ch-gap-ris")), TIMEOUT) as mllp:
-            mllp.sendall(b"\x0b" + message.encode() + b"\x1c\r")
-            answer = b""
-            while b"\x1c" not in answer and (more := mllp.recv(65536)):
-                answer += more
+        message = messages.order(f"ORD-{number}",
+                                 pid={3: f"{patient}^^^CHGAP^PI", 5: f"{name}^^^^^L", 7: born},
+                                 obr={4: "ACQK001^Scanner du crâne^CCAM", 18: f"ACC-{number}"})
+        answer = mllp.send_to(cls.nodes.port(SITE, "ch-gap-ris"), message, TIMEOUT)
         assert b"\rMSA|AA|" in answer, answer
         return cls.world.exam(f"ORD-{number}")["exam"]
 
@@ -88,6 +83,7 @@ class Search(WithExams):
             self.world.api(person).ask(path, body)
         return refused.exception.code
 
+    @pytest.mark.short
     def test_each_criterion_finds_open_and_closed_exams(self):
         both = [self.today, self.prior]
         day = datetime.date.today()
@@ -113,6 +109,7 @@ class Search(WithExams):
         wrong = self.run_as(ASSISTANT, "search", "--birth-date", "1959-02-30")
         self.assertEqual((wrong.returncode, "birth_date: must be a year" in wrong.stderr), (64, True))
 
+    @pytest.mark.short
     def test_a_closed_exam_is_read_from_the_archive(self):
         for name in (self.prior, self.prior.lower().replace("-", ""), "ORD-1"):
             self.assertIn(PRIOR_REPORT, self.run_as(GAP, "exam", name).stdout)
@@ -123,6 +120,7 @@ class Search(WithExams):
         self.assertTrue(self.world.api(ASSISTANT).ask("why/" + self.prior)["archived"])
         self.assertEqual(self.refusal(ASSISTANT, "exams/ORD-9"), "unknown_exam")
 
+    @pytest.mark.short
     def test_other_keys_learn_nothing_of_the_patient(self):
         for person in (PAU, READER):
             for key in ("name", "text"):
@@ -140,6 +138,7 @@ class Search(WithExams):
         for body in ({"from": "hier"}, {"sort": "name"}, {"reason": "x" * 201}, {"size": 1000}):
             self.assertEqual(self.refusal(ASSISTANT, "search", body), "bad_value")
 
+    @pytest.mark.short
     def test_a_search_is_recorded_with_its_reason_and_without_the_name(self):
         self.assertEqual(self.found(READER, "orsted", "--reason", "rappel pour Orsted"), [self.other])
         trail = self.run_as(AUDITOR, "audit", "list", "--exam", self.other, "--person", READER, "--json")

@@ -3,34 +3,55 @@
 VIGIE_PAGES=DIR serves other pages, and VIGIE_PICTURES=DIR keeps pictures of the screen.
 """
 import base64
+import calendar
 import datetime
+import itertools
 import os
 import re
 import shutil
+import tomllib
 import unittest.mock
 from pathlib import Path
 
 import icalendar
 import openpyxl
-import tomllib
+import pytest
 
 from federation import wait_until
-from federation.board import Board, Refused
+from federation.board import Refused
 from federation.browser import Browser
 from support.case import EndToEnd
 from support.nodes import Nodes
 from support.programs import ROOT
 
 SAMPLES = ROOT / "config/samples/spreadsheets"
-PEOPLE, HOSPITALS, ROSTER = (str(SAMPLES / f"{name}.csv") for name in ("people", "hospitals", "roster"))
+PEOPLE, HOSPITALS = (str(SAMPLES / f"{name}.csv") for name in ("people", "hospitals"))
+#: The shifts of these tests must lie ahead. As in the sample roster, the clocks go forward on SUNDAY, and
+#: the next day is still in March.
+SUNDAY = next(date for year in itertools.count(datetime.date.today().year + 1) for day in range(25, 31)
+              if (date := datetime.date(year, 3, day)).weekday() == calendar.SUNDAY)
+THURSDAY, FRIDAY, SATURDAY, MONDAY, NEXT_FRIDAY = (SUNDAY + datetime.timedelta(n) for n in (-3, -2, -1, 1, 5))
+YEAR = SUNDAY.year
 READER, DUTY_HEAD, ADMINISTRATOR, SITE_LEAD = 101, 401, 403, 406
 TIMEOUT = 90  # seconds; only a hang reaches it
 NAMESAKE = "Radiologue homonyme (99900070030)"
-ITS_NIGHT = {"site": "lyon", "from": "2027-03-26T17:00:00.000Z", "until": "2027-03-27T07:00:00.000Z"}
+ITS_NIGHT = {"site": "lyon", "from": f"{FRIDAY}T17:00:00.000Z", "until": f"{SATURDAY}T07:00:00.000Z"}
 
 
-def utc(*parts):
-    return datetime.datetime(*parts, tzinfo=datetime.UTC)
+def evening(day):
+    """18:00 in French summer time."""
+    return datetime.datetime.combine(day, datetime.time(16), datetime.UTC)
+
+
+def in_french(month, day):
+    date = datetime.date(YEAR, month, day)
+    return f"{'lun mar mer jeu ven sam dim'.split()[date.weekday()]}. {date:%d/%m/%Y}"
+
+
+def sample_roster():
+    """Moved so that its last day, the 28th, is SUNDAY."""
+    return re.sub(r"(\d\d)/03/2027", lambda day: f"{SUNDAY + datetime.timedelta(int(day[1]) - 28):%d/%m/%Y}",
+                  (SAMPLES / "roster.csv").read_bytes().decode())
 
 
 def upload(into, text, **more):
@@ -44,19 +65,13 @@ class WithBoard(EndToEnd):
         cls.nodes = nodes = Nodes("lyon", "bordeaux", "marseille")
         cls.addClassCleanup(nodes.end)
         nodes.start()
-        people = (READER, DUTY_HEAD, ADMINISTRATOR, SITE_LEAD)
-        pages = ("--pages", os.environ["VIGIE_PAGES"]) if "VIGIE_PAGES" in os.environ else ()
-        nodes.run("board", [nodes.program("vigie-board"), nodes.path("lyon", "board.toml"), *pages,
-                            *(word for one in people for word in ("--enter", nodes.person(one)))])
-
-        def printed():
-            links = re.findall(r"(?m)^enter (\S+) ", nodes.log("board"))
-            return len(links) == len(people) and dict(zip(people, links))
-        cls.links = wait_until("the board", printed, TIMEOUT)
+        cls.server = nodes.start_board(people=(READER, DUTY_HEAD, ADMINISTRATOR, SITE_LEAD))
+        cls.roster = nodes.path("sample-roster.csv")
+        Path(cls.roster).write_text(sample_roster(), "utf-8")
 
     def at(self, person):
         self.nodes.catch_up()
-        return Board(self.links[person].partition("/enter/")[0]).enter(self.links[person])
+        return self.server.log_in(person)
 
     def file(self, name, text):
         Path(self.nodes.path(name)).write_text(text, "cp1252")
@@ -97,10 +112,10 @@ class FirstImport(WithBoard):
 
     def a_swap_survives_a_preview_and_a_second_import(self):
         as_head = {"config": self.nodes.person(DUTY_HEAD)}
-        self.nodes.vigie("roster", "import", ROSTER, "--yes", code=77, **as_head)  # before taking the duty
+        self.nodes.vigie("roster", "import", self.roster, "--yes", code=77, **as_head)  # not yet on duty
         self.nodes.vigie("duty", "--say", "prendre", **as_head)
-        self.nodes.vigie("roster", "import", ROSTER, "--yes", **as_head)
-        longer = Path(ROSTER).read_text("utf-8") + "29/03/2027;18h;8h;lecteur neuro Lyon;;\n"
+        self.nodes.vigie("roster", "import", self.roster, "--yes", **as_head)
+        longer = Path(self.roster).read_text("utf-8") + f"{MONDAY:%d/%m/%Y};18h;8h;lecteur neuro Lyon;;\n"
         administrator, head = self.at(ADMINISTRATOR), self.at(DUTY_HEAD)
         preview = administrator.ask("imports/preview", upload("roster", longer))
         wait_until("the new names", lambda: NAMESAKE in str(head.ask("directory?of=screens")), TIMEOUT)
@@ -111,12 +126,12 @@ class FirstImport(WithBoard):
         preview = administrator.ask("imports/preview", upload("roster", longer))
         self.assertEqual([change["action"] for change in preview["changes"]], ["kept", "kept", "added"])
         administrator.ask("imports/apply", upload("roster", longer, version=preview["version"]))
-        period = ("--from", "25/03/2027", "--to", "28/03/2027")
-        self.assertFalse(self.nodes.ask("roster", "import", ROSTER, *period, "--yes")["has_effect"])
-        self.assertIn("- lecteur neuro Lyon: Mon 2027-03-29",
-                      self.nodes.vigie("roster", "import", ROSTER, "--dry-run"))
-        self.assertIn("--allow-removals", self.nodes.vigie("roster", "import", ROSTER, "--yes", code=64))
-        shorter = upload("roster", Path(ROSTER).read_text("utf-8"), version=self.live()["version"])
+        period = ("--from", f"{THURSDAY:%d/%m/%Y}", "--to", f"{SUNDAY:%d/%m/%Y}")
+        self.assertFalse(self.nodes.ask("roster", "import", self.roster, *period, "--yes")["has_effect"])
+        self.assertIn(f"- lecteur neuro Lyon: Mon {MONDAY}",
+                      self.nodes.vigie("roster", "import", self.roster, "--dry-run"))
+        self.assertIn("--allow-removals", self.nodes.vigie("roster", "import", self.roster, "--yes", code=64))
+        shorter = upload("roster", Path(self.roster).read_text("utf-8"), version=self.live()["version"])
         self.assertEqual(self.refusal(administrator, "imports/apply", shorter), 400)
         readers = [shift["person"] for shift in self.live()["shift"]]
         self.assertEqual((len(readers), "lecteur thorax Lyon" in readers, NAMESAKE in readers),
@@ -137,34 +152,37 @@ class FirstImport(WithBoard):
         downloaded = board.opener.open(board.address + "/api/v1/exports/my-shifts.ics").read()
         for text in (Path(self.nodes.path("own.ics")).read_bytes(), downloaded):
             (event,) = icalendar.Calendar.from_ical(text).walk("VEVENT")
-            self.assertEqual(event.decoded("dtstart"), utc(2027, 3, 29, 16))
+            self.assertEqual(event.decoded("dtstart"), evening(MONDAY))
 
     def the_duty_console_knows_imported_people_and_uses_the_centres_time(self):
         with unittest.mock.patch.dict(os.environ, TZ="America/Cayenne"):
             output = self.nodes.vigie(
-                "duty", "--take", "--say", f"renfort {NAMESAKE} Lyon 02/04/2027 18h-8h un pic",
+                "duty", "--take", "--say", f"renfort {NAMESAKE} Lyon {NEXT_FRIDAY:%d/%m/%Y} 18h-8h un pic",
                 config=self.nodes.person(DUTY_HEAD))
-        self.assertIn(f"{NAMESAKE} lyon 2027-04-02 18:00-08:00 (Europe/Paris)", output)
-        self.assertEqual(self.live()["shift"][-1]["from"], utc(2027, 4, 2, 16))
+        self.assertIn(f"{NAMESAKE} lyon {NEXT_FRIDAY} 18:00-08:00 (Europe/Paris)", output)
+        self.assertEqual(self.live()["shift"][-1]["from"], evening(NEXT_FRIDAY))
         self.assertIn("nobody is on shift now", self.nodes.vigie("roster"))
 
 
 class Tables(WithBoard):
+    @pytest.mark.short
     def test_a_directory_file_is_filled_from_spreadsheets(self):
         file = shutil.copy(SAMPLES / "directory.toml", self.nodes.path("founding.toml"))
         self.nodes.vigie("directory", "import", PEOPLE, HOSPITALS, "--directory", file, "--yes", config=None)
-        self.nodes.vigie("roster", "import", ROSTER, "--directory", file, "--yes", config=None)
+        self.nodes.vigie("roster", "import", self.roster, "--directory", file, "--yes", config=None)
         self.assertIn("3 establishments, 1 agreements, 7 people",
                       self.nodes.vigie("directory", "check", file, config=None))
-        self.nodes.edit("founding.toml", ("from = 2027-03-28T06:00:00Z", "from = 2027-03-28T08:00:00+01:00"))
-        self.assertIn('which is 2027-03-28 09:00 at "marseille"',
+        self.nodes.edit("founding.toml",
+                        (f"from = {SUNDAY}T06:00:00Z", f"from = {SUNDAY}T08:00:00+01:00"))
+        self.assertIn(f'which is {SUNDAY} 09:00 at "marseille"',
                       self.nodes.vigie("directory", "check", file, config=None))
         expiry = self.file("expiry.csv", "Nom;RPPS;Habilitations\nneuro;99900070014;TDM, en formation\n")
-        far = self.file("far.csv", "Date;Horaires;Nom\n05/05/2037;18h-8h;Radiologue neuro\n")
+        far = self.file("far.csv", f"Date;Horaires;Nom\n05/05/{YEAR};18h-8h;Radiologue neuro\n")
         for subject, table in (("directory", expiry), ("roster", far)):
             self.nodes.vigie(subject, "import", table, "--directory", file, "--yes", config=None)
         self.assertIn("no valid privilege", self.nodes.vigie("directory", "check", file, config=None))
 
+    @pytest.mark.short
     def test_the_open_duty_console_learns_of_an_import(self):
         head = self.desk(self.nodes, "duty")
         head.hears("attached")
@@ -176,9 +194,10 @@ class Tables(WithBoard):
             return any("rien au tableau pour Radiologue tardif" in row.get("text", "") for row in head.said)
         wait_until("the console to know the new reader", is_known, TIMEOUT)
 
+    @pytest.mark.short
     def test_an_import_warns_of_a_struck_cell(self):
         book = openpyxl.Workbook()
-        for row in (("Date", "Horaires", "Nom"), ("05/05/2027", "18h-8h", "lecteur os Lyon")):
+        for row in (("Date", "Horaires", "Nom"), (f"05/05/{YEAR}", "18h-8h", "lecteur os Lyon")):
             book.active.append(row)
         book.active["C2"].font = openpyxl.styles.Font(strike=True)
         book.save(file := self.nodes.path("struck.xlsx"))
@@ -194,20 +213,20 @@ class Tables(WithBoard):
             if folder := os.environ.get("VIGIE_PICTURES"):
                 page.picture(os.path.join(folder, picture + ".png"))
 
-        good = "10/04/2027;18h-8h;lecteur neuro Bordeaux\n"
+        good = f"10/04/{YEAR};18h-8h;lecteur neuro Bordeaux\n"
         with Browser(1366, 768) as page:
-            page.open(self.links[SITE_LEAD] + "#admin")
-            choose(good + "31/04/2027;18h-8h;Inconnu\n11/04/2027;18h-8h;lecteur neuro Lyon\n",
+            page.open(self.server.link(SITE_LEAD) + "#admin")
+            choose(good + f"31/04/{YEAR};18h-8h;Inconnu\n11/04/{YEAR};18h-8h;lecteur neuro Lyon\n",
                    "un chef de site ne modifie que les gardes de son centre", "errors")
-            page.reads("la date « 31/04/2027 » n'existe pas")
-            choose(good, "sam. 10/04/2027 18h00 – 08h00, Bordeaux", "preview")
-            page.reads("Bordeaux, jeu. 01/04/2027 – ven. 30/04/2027")
+            page.reads(f"la date « 31/04/{YEAR} » n'existe pas")
+            choose(good, f"{in_french(4, 10)} 18h00 – 08h00, Bordeaux", "preview")
+            page.reads(f"Bordeaux, {in_french(4, 1)} – {in_french(4, 30)}")
             page.run("""for (const field of document.querySelectorAll('input[type=date]')) {
                 Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value').set
-                    .call(field, '2027-04-10');
+                    .call(field, arguments[0]);
                 field.dispatchEvent(new Event('input', {bubbles: true}));
-            }""")
-            page.reads("Bordeaux, sam. 10/04/2027 – sam. 10/04/2027", TIMEOUT)
+            }""", f"{YEAR}-04-10")
+            page.reads(f"Bordeaux, {in_french(4, 10)} – {in_french(4, 10)}", TIMEOUT)
             page.press("Appliquer les changements")
             page.reads("Import terminé : avril.csv", TIMEOUT)
             later = self.file("later.csv", "Date;Horaires;Lecteur\n" + good.replace("10/", "12/"))
@@ -221,18 +240,18 @@ class Tables(WithBoard):
             page.reads("Import terminé : avril.csv", TIMEOUT)
             self.one_of_two_rival_sheets_is_chosen(page)
             self.assertEqual(page.complaints(), [])
-        self.assertEqual(self.live()["shift"][-1]["from"], utc(2027, 4, 10, 16))
+        self.assertEqual(self.live()["shift"][-1]["from"], evening(datetime.date(YEAR, 4, 10)))
 
     def one_of_two_rival_sheets_is_chosen(self, page):
         book = openpyxl.Workbook()
         for name, hours in (("Plan A", "18h-8h"), ("Plan B", "20h-8h")):
             sheet = book.create_sheet(name)
-            for row in (("Date", "Horaires", "Nom"), ("03/06/2027", hours, "lecteur neuro Bordeaux")):
+            for row in (("Date", "Horaires", "Nom"), (f"03/06/{YEAR}", hours, "lecteur neuro Bordeaux")):
                 sheet.append(row)
         book.save(file := self.nodes.path("juin.xlsx"))
-        self.assertIn("+ lecteur neuro Bordeaux: Thu 2027-06-03 20h00",
+        self.assertIn(f"+ lecteur neuro Bordeaux: {datetime.date(YEAR, 6, 3):%a %F} 20h00",
                       self.nodes.vigie("roster", "import", "--sheet", "Plan B", file, "--dry-run"))
         page.run("return document.querySelector('input[type=file]')").send_keys(file)
         page.reads("Erreurs à corriger", TIMEOUT)
         page.press("juin.xlsx, Plan B")
-        page.reads("jeu. 03/06/2027 20h00 – 08h00, Bordeaux", TIMEOUT)
+        page.reads(f"{in_french(6, 3)} 20h00 – 08h00, Bordeaux", TIMEOUT)

@@ -6,12 +6,18 @@ import re
 import signal
 import subprocess
 import termios
+from datetime import date
 from typing import Any
 
+import pytest
+
 from federation import wait_until
+from hospitals import messages
 from support.case import EndToEnd
 from support.nodes import Nodes
 from support.terminal import PERSON, Screen
+
+pytestmark = pytest.mark.waits
 
 REGULATOR = "201-regulateur-1"
 REPORT = ["INDICATION : douleur aiguë", "", "\tTDM sans injection.", "z" * 4848 + "fin", ".", "rendre"]
@@ -52,6 +58,7 @@ class Typing(EndToEnd):
         screen.sees(f"lecture de {exam}")
         return screen, exam
 
+    @pytest.mark.short
     def test_a_pasted_report_is_signed_whole_once_it_is_confirmed(self) -> None:
         screen, exam = self.reading("T1")
         screen.type("signer ")
@@ -172,12 +179,12 @@ class Risks(EndToEnd):
         cls.nodes.start()
 
     def order(self, number: str, allergy: str = "", day: str = "20260101", act: str = "Scanner") -> str:
-        segments = [rf"MSH|^~\&|RIS|CHGAP|VIGIE|GARDE|{day}||ORM^O01|{number}{day}|P|2.5.1",
-                    f"PID|1||{number}^^^CHGAP^PI||ESSAI^{number}||19900403|F",
-                    *([f"AL1|1|DA|^{allergy}"] if allergy else []),
-                    f"ORC|NW|{number}", f"OBR|1|{number}||TDM^{act}" + "|" * 20 + "CT"]
+        message = messages.message(
+            "ORM^O01", messages.patient(number, {5: f"ESSAI^{number}", 7: f"{date.today().year - 36}0403"}),
+            *([f"AL1|1|DA|^{allergy}"] if allergy else []), f"ORC|NW|{number}",
+            messages.segment("OBR", {1: "1", 2: number, 4: f"TDM^{act}", 24: "CT"}), msh={7: day})
         with open(self.nodes.path("order.hl7"), "w", encoding="utf-8") as file:
-            file.write("\r".join(segments) + "\r")
+            file.write(message)
         exam: str = self.nodes.rows("submit", "-e", "ch-gap", "--hl7", file.name)[0]["exam"]
         self.nodes.catch_up()
         return exam
@@ -210,6 +217,7 @@ class Risks(EndToEnd):
             self.enter(f"reviser {exam} crane-tdm : erreur", "protocole révisé")
         self.assertNotIn(self.ASKS, self.screen.shown)
 
+    @pytest.mark.short
     def test_an_allergy_is_confirmed_for_each_patient(self) -> None:
         self.open_terminal()
         for number in ("R3", "R4"):

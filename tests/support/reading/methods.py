@@ -14,7 +14,7 @@ def exams_are_declined_released_and_lost(user: User) -> None:
     expect.assertEqual([user.count(declined, "ReadDeclined"), user.count(released, "ReadReleased")], [1, 1])
     lost = user.offered(probe)
     probe.answers("accept")
-    with user.proxy.gap("closed"):
+    with user.relay.gap("closed"):
         user.guard.api(DUTY_HEAD).do("take_over", exam=user.exams[lost], reason="trop long")
     probe.answers("event ReadTakenOver")
     until("the loss", lambda: probe.call("check") == "taken_away")

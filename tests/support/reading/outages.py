@@ -43,7 +43,7 @@ def silent_centre_gets_the_signature_late(guard: Guard) -> None:
     readings = hold_exams(guard)
     with contextlib.ExitStack() as gaps:
         for user in guard.users:
-            gaps.enter_context(user.proxy.gap("silent"))
+            gaps.enter_context(user.relay.gap("late"))
         sign_and_go_on(readings)
     for user, example, order in readings * 2:
         user.goes_on(example, order, TEXT)

@@ -51,7 +51,7 @@ def wrong_settings_are_explained(user: User) -> None:
     fails(user, "not a reader's", VIGIE_TOKEN=user.guard.tokens[ASSISTANT]["token"])
     fails(user, "not a board's URL", VIGIE_BOARDS=address)
     fails(user, "not a board's URL", VIGIE_BOARDS="http://127.0.0.1:port")
-    fails(user, "no board has this URL", VIGIE_BOARDS=f"http://127.0.0.1:{user.proxy.port}/wrong")
+    fails(user, "no board has this URL", VIGIE_BOARDS=f"http://127.0.0.1:{user.relay.port}/wrong")
     fails(user, "0.2.0 or older", VIGIE_BOARDS=f"http://{address}/old")
     fails(user, "redirects are not followed", VIGIE_BOARDS=f"http://{address}/moved")
     fails(user, address, VIGIE_BOARDS=f"http://{address}/socket")
@@ -69,7 +69,7 @@ def https_is_verified(user: User) -> None:
     Path(guard.path(guard.home, "tls.toml")).write_text(
         f'listen = "127.0.0.1:{port}"\ndata = "tls"\ncertificate = "{certificate}"\nprivate_key = "{key}"\n'
         + re.sub(r"(?m)^(listen|data|key_file) = .*", "", plain), "utf-8")
-    guard.start_board(guard.home, "tls.toml")
+    guard.start_board(guard.home, settings="tls.toml")
     fails(user, "set ca_file", VIGIE_BOARDS=f"https://127.0.0.1:{port}")
     trusting = {"is_probe": True, "CA_FILE": str(certificate)}
     user.launch(VIGIE_BOARDS=f"https://localhost:{port}", **trusting).prints("Hostname mismatch")
@@ -91,7 +91,7 @@ def forgotten_mode_is_restored(user: User) -> None:
 
 def ctrl_c_ends_blocked_calls(user: User) -> None:
     example, order = user.holding()
-    with user.proxy.gap("silent"):
+    with user.relay.gap("late"):
         example.type(TEXT)
         until("the text on disk", user.saved_texts)
         example.process.send_signal(signal.SIGINT)

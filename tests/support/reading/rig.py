@@ -18,10 +18,10 @@ from federation import ASSISTANT, kill, wait_until
 from federation.board import Board
 from federation.cut import Cuttable
 from federation.ports import free_base
-from hl7_sender import READY_SETTINGS, Sender, segment
+from federation.relay import Relay
+from hl7_sender import READY_SETTINGS, Sender
+from hospitals.messages import segment
 from support.programs import ROOT, bin_dir
-
-from .proxy import Proxy
 
 TIMEOUT = int(os.environ.get("VIGIE_READER_TIMEOUT", "150"))  # seconds; only a hang reaches it
 SPECIALITIES = list(itertools.product(("CT", "MR", "CR", "DX", "XA", "NM", "PT", "MG", "OT"),
@@ -127,15 +127,9 @@ class Guard(Cuttable):
         self.tokens = {user.person: self.token(user.person, "reader") for user in self.users}
         self.tokens[DUTY_HEAD] = self.token(DUTY_HEAD, "duty_head")
         self.tokens[ASSISTANT] = self.token(ASSISTANT, "assistant")
-        self.board_ports = {site: self.start_board(site) for site in (self.home, *self.others[:1])}
+        self.board_ports = {site: self.start_board(site).port for site in (self.home, *self.others[:1])}
         self.observed = [*self.board_ports][-1]  # a centre that no scenario breaks
         self.api(DUTY_HEAD).do("take_duty")
-
-    def start_board(self, site: str, settings: str = "board.toml") -> int:
-        name = f"{Path(settings).stem}-{site}"
-        self.run(name, [self.program("vigie-board"), self.path(site, settings)])
-        until(name, lambda: "board_started" in Path(self.log_file(name)).read_text("utf-8"))
-        return int(self.toml(site, settings)["listen"].rpartition(":")[2])
 
     def token(self, person: int, role: str) -> dict[str, Any]:
         last_day = str(datetime.date.today() + datetime.timedelta(30))
@@ -158,7 +152,7 @@ def toml_table(table: str, **values: object) -> str:
 
 
 class User:
-    """A radiologist and their workstation, which reaches their own centre through `proxy`."""
+    """A radiologist and their workstation, which reaches their own centre through `relay`."""
 
     def __init__(self, guard: Guard, language: str, speciality: tuple[str, str], status: str = "autonomous"):
         self.guard, self.language, self.speciality = guard, language, speciality
@@ -167,7 +161,7 @@ class User:
         self.exams: dict[str, str] = {}  # by order
         self.programs: list[Program] = []
         self.cleanup = contextlib.ExitStack()
-        self.proxy: Proxy | None = None
+        self.relay: Relay | None = None
         guard.users.append(self)
         self.folder.mkdir()
         guard.vigie("key", "new", str(self.folder / "own.key"), config=None)
@@ -190,19 +184,19 @@ class User:
     def launch(self, is_probe: bool = False, only_home: bool = False, **environment: str) -> Program:
         guard, is_cpp = self.guard, self.language == "cpp"
         sites = (guard.home, *(() if only_home else guard.others))
-        if not self.proxy:
-            self.proxy = Proxy(guard.port(sites[0], "client_listen") if is_cpp
+        if not self.relay:
+            self.relay = Relay(guard.port(sites[0], "client_listen") if is_cpp
                                else guard.board_ports[sites[0]])
-            self.cleanup.callback(self.proxy.close)
+            self.cleanup.callback(self.relay.close)
         command = [] if is_probe else shlex.split(os.environ.get("VIGIE_READER_" + self.language.upper(), ""))
         if is_cpp:
             command = command or [guard.program("vigie-reader-probe" if is_probe else "vigie-example-reader")]
-            return self.run([*command, self.client_file(self.proxy.port, sites)], environment)
+            return self.run([*command, self.client_file(self.relay.port, sites)], environment)
         if not command:
-            script = "tests/e2e/reading/probe.py" if is_probe else "ops/packaging/example/reader.py"
+            script = "tests/support/reading/probe.py" if is_probe else "ops/packaging/example/reader.py"
             command = [sys.executable, "-B", str(ROOT / script)]
             environment["PYTHONPATH"] = str(ROOT / "nodes/client/python")
-        ports = [self.proxy.port, *(guard.board_ports[site] for site in sites[1:2])]
+        ports = [self.relay.port, *(guard.board_ports[site] for site in sites[1:2])]
         return self.run(command, {"VIGIE_BOARDS": ",".join(f"http://127.0.0.1:{port}" for port in ports),
                                   "VIGIE_TOKEN": guard.tokens[self.person]["token"], **environment})
 

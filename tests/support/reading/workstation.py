@@ -9,7 +9,7 @@ LEASE_SECONDS = 60  # of a P1
 
 def gap_while_idle(user: User, kind: str, seconds: int) -> None:
     example = user.start()
-    with user.proxy.gap(kind):
+    with user.relay.gap(kind):
         order = user.order()
         time.sleep(seconds)
     example.shows(order)
@@ -19,7 +19,7 @@ def gap_while_idle(user: User, kind: str, seconds: int) -> None:
 
 def gap_while_reading(user: User, kind: str, seconds: int) -> None:
     example, order = user.holding()
-    with user.proxy.gap(kind):
+    with user.relay.gap(kind):
         time.sleep(seconds)
         if seconds > LEASE_SECONDS:
             user.wait_for(order, "READY")
@@ -31,7 +31,7 @@ def gap_while_reading(user: User, kind: str, seconds: int) -> None:
 
 def signature_waits_for_longer_than_the_lease(user: User) -> None:
     example, order = user.holding()
-    with user.proxy.gap("silent"):
+    with user.relay.gap("late"):
         example.type(TEXT)
         user.wait_for(order, "READY")
     example.prints(r"Signed\.")
@@ -59,7 +59,7 @@ def client_is_killed_while_reading(user: User) -> None:
 
 def client_is_killed_after_signing_in_a_gap(user: User) -> None:
     example, order = user.holding()
-    with user.proxy.gap("closed"):
+    with user.relay.gap("closed"):
         example.type(TEXT)
         saved, = until("the text on disk", user.saved_texts)
         expect.assertEqual(saved.stat().st_mode & 0o077, 0)
@@ -87,7 +87,7 @@ def side_changes_before_the_signature(user: User) -> None:
 
 def side_change_overtakes_the_signature(user: User) -> None:
     example, order = user.holding()
-    with user.proxy.gap("silent"):
+    with user.relay.gap("late"):
         example.type(LEFT)
         until("the signature to be on its way", user.saved_texts)
         user.change_side(order)
@@ -157,7 +157,7 @@ def second_copy_prevails(user: User) -> None:
 
 def second_login_during_a_gap_prevails(user: User) -> None:
     first = user.start()
-    with user.proxy.gap("closed"):
+    with user.relay.gap("closed"):
         second, order = user.log_in_elsewhere(), user.order()
         second.shows(order)
     first.prints("another client has taken over")

@@ -10,14 +10,13 @@ from collections.abc import Iterator
 from hospitals import mllp
 
 from .machines import Refused, wait_until
-from .trial import WORKSTATION, HOSPITAL, PATIENTS_ORDER, Federation
+from .trial import WORKSTATION, HOSPITAL, Federation, order_message
 
 
 def is_accepted(address: str, order: str) -> bool:
-    text = PATIENTS_ORDER.replace("E1", order).replace("8001234", f"9{order}").replace("\n", "\r")
     with (contextlib.suppress(OSError),
           socket.create_connection((address, 6661), 20, (HOSPITAL[0], 0)) as link):
-        return b"MSA|AA" in mllp.exchange(link, text.encode())
+        return b"MSA|AA" in mllp.exchange(link, order_message(order, f"9{order}"))
     return False
 
 

@@ -5,7 +5,7 @@ import re
 
 from .machines import Refused, run, wait_until
 from .manual import blocks_of
-from .trial import WORKSTATION, PATIENTS_ORDER, Federation
+from .trial import WORKSTATION, Federation, order_message
 
 
 def add_and_remove_gateways(federation: Federation) -> None:
@@ -42,7 +42,8 @@ def protect_patient_data(federation: Federation) -> None:
 
 def act_as_auditor(federation: Federation) -> None:
     workstation = federation.machines[WORKSTATION]
-    (workstation.disk / "root/patient.hl7").write_text(PATIENTS_ORDER, encoding="utf-8")
+    order = order_message("E1", "8001234")  # for the patient of runbook-erasure.md
+    (workstation.disk / "root/patient.hl7").write_text(order, encoding="utf-8")
     workstation.type("vigie -C hospital.toml submit -e ch-gap --hl7 patient.hl7")
     federation.follow("runbook-erasure.md", "Set a retention period", WORKSTATION)
     federation.follow("runbook-erasure.md", "Find and export a patient's exams", WORKSTATION)

@@ -8,6 +8,8 @@ import re
 import subprocess
 import time
 
+from hospitals import messages
+
 from .machines import Machine, Refused, wait_until
 from .manual import FOUNDERS, Block, blocks_of, unattended
 
@@ -24,10 +26,11 @@ USERS = {"hospital": ("paul", "requester"), "reader": ("anne", "reader"), "audit
 NUMBERS = {"lyon": 1, "bordeaux": 2, "marseille": 3, "strasbourg": 4, "spare": 11, WORKSTATION: 100}
 PROCESSES = "systemctl show -P MainPID vigied vigie-board"
 MONITORING = ("prometheus", "prometheus-alertmanager")
-#: For the patient of runbook-erasure.md.
-PATIENTS_ORDER = ("MSH|^~\\&|RIS|ch-gap|VIGIE|GARDE|||ORM^O01|E1|P|2.5.1\n"
-                  "PID|||8001234^^^IPP^PI||ESSAI^Test\n"
-                  "ORC|NW|E1\nOBR|1|E1||ACQK001^TDM CRANE^CCAM" + "|" * 20 + "CT\n")
+
+
+def order_message(number: str, patient: str) -> str:
+    return messages.order(number, msh={4: "ch-gap", 10: number}, obr={4: "ACQK001^TDM CRANE^CCAM"},
+                          pid={3: f"{patient}^^^IPP^PI", 5: "ESSAI^Test", 7: "", 8: ""})
 
 
 class Pager(http.server.BaseHTTPRequestHandler):

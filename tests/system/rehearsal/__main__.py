@@ -9,11 +9,11 @@ import time
 import unittest
 from collections.abc import Callable
 
-from support.balancer import Balancer, tls_options
 from federation import Trouble, wait_until
 from monitored import SITES
 from network import NotPermitted
 from stage import OFFICE
+from support.balancer import Balancer, tls_options
 
 from .browser_users import BrowserReader, Regulator, Requester
 from .installation import HOSPITALS, QUIET_SECONDS, Installation, failover_order
@@ -145,7 +145,7 @@ class Rehearsal:
 def rehearse(centres: Installation, outages: int) -> None:
     cleanup = unittest.TestCase()  # what a Balancer registers with
     try:
-        with centres.net.entered(OFFICE):
+        with centres.net.entered(OFFICE), centres.authority.trusted():
             centres.install()
             Rehearsal(centres, cleanup).run(outages)
     except Trouble as trouble:
@@ -155,8 +155,7 @@ def rehearse(centres: Installation, outages: int) -> None:
         raise
     finally:
         cleanup.doCleanups()
-        centres.evidence.end()
-        centres.close(keep_files=bool(centres.faults))
+        centres.faults += centres.close(keep_files=bool(centres.faults))
 
 
 def main(bin_dir: str, outages: str) -> int:

@@ -1,4 +1,4 @@
-"""The people who work in Chromium, with the screens of tests/e2e/board_failover_test.py."""
+"""The people who work in Chromium, with the screens of tests/support/board/failover_users.py."""
 import contextlib
 import json
 import re
@@ -6,12 +6,13 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-from support.board import failover_users as screens
-from support.board.failover_rig import Tab
+from selenium.common.exceptions import ElementClickInterceptedException, StaleElementReferenceException
+
 from federation.board import Refused
 from federation.browser import Browser
+from support.board import failover_users as screens
+from support.board.failover_rig import Tab
 from support.pacs.rig import NUMBERS
-from selenium.common.exceptions import ElementClickInterceptedException, StaleElementReferenceException
 
 from .installation import failover_order
 from .users import Reader, Record, Shift, User, Work

@@ -10,15 +10,15 @@ import urllib.request
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from support.authority import Authority
-from support.board.failover_rig import PASSWORD, TIMEOUT
-from federation import ASSISTANT, Trouble, gateway, stop, wait_until
+from federation import ASSISTANT, Trouble, gateway, kill, stop, wait_until
 from federation.board import Board
 from federation.cut import Cuttable
 from federation.orthanc import Orthanc
 from installer import settings, system
 from installer.inventory import Centre, Inventory
 from monitored import SITES, Monitored
+from support.authority import Authority
+from support.board.failover_rig import PASSWORD, TIMEOUT
 from support.pacs.rig import NUMBERS
 
 #: By home centre.
@@ -47,6 +47,11 @@ class Installation(Monitored):
         self.orthanc = Orthanc(self, PACS_PORT, is_confined=False)
         self.pacs = [{"name": "pacs", **self.orthanc.cfind, "address": f"{self.office}:{PACS_PORT + 1}",
                       "hospital": [{"name": name, "issuers": [name]} for name in HOSPITALS.values()]}]
+
+    def end(self) -> None:
+        kill(*self.evidence.running.values())
+        self.evidence.network.close()
+        super().end()
 
     def install(self) -> None:
         self.begin()

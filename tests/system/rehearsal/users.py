@@ -6,9 +6,9 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 import vigie
-from support.balancer import Balancer
 from federation import Trouble
 from federation.phantom import Study
+from support.balancer import Balancer
 from support.pacs.rig import order_message
 from support.pacs.studies import new_study, write_headers
 
