@@ -4,15 +4,17 @@ VIGIE_PAGES=DIR serves other pages. VIGIE_PICTURES=DIR keeps pictures of the mai
 """
 import os
 import re
-import socketserver
 import string
-import threading
+
+import pytest
 
 from federation import wait_until
 from federation.board import Board, Refused
 from federation.browser import Browser
+from hospitals import messages
 from support.case import EndToEnd
 from support.nodes import Nodes
+from support.ris import Ris
 
 TIMEOUT = 90  # seconds; only a hang reaches it
 READER, REGULATOR, SUPPORT, ADMINISTRATOR, ASSISTANT, AUDITOR, HOSPITAL = 101, 201, 402, 403, 404, 408, 501
@@ -27,18 +29,8 @@ def fingerprint(key):
     return f"{word >> 16:04X} {word & 0xffff:04X}"
 
 
-class HospitalSystem(socketserver.BaseRequestHandler):
-    """Refuses every report until `knows_patient` is set."""
-    knows_patient = False
-
-    def handle(self):
-        received = b""
-        while part := self.request.recv(65536):
-            *messages, received = (received + part).split(b"\x1c\r")
-            for message in messages:
-                answer = b"AA|%s" if self.knows_patient else b"AE|%s|Patient ROUSSEL inconnu"
-                answer %= message.split(b"|")[9]
-                self.request.sendall(b"\x0bMSH|^~\\&|||||||ACK|1|P|2.5\rMSA|" + answer + b"\r\x1c\r")
+def refuse_unknown_patient(report):
+    return messages.acknowledgement(report, "AE", "Patient ROUSSEL inconnu")
 
 
 class Administration(EndToEnd):
@@ -47,24 +39,11 @@ class Administration(EndToEnd):
         cls.nodes = nodes = Nodes("lyon", "bordeaux", "marseille")
         cls.addClassCleanup(nodes.end)
         nodes.set_rules(relax_any="100 ms", relax_overflow="200 ms")
-        results = nodes.toml("lyon", "site.toml")["feed"][0]["results"]
-        host, _, port = results.removeprefix("mllp://").partition(":")
-        hospital = socketserver.ThreadingTCPServer((host, int(port)), HospitalSystem)
-        hospital.daemon_threads = True
-        threading.Thread(target=hospital.serve_forever, daemon=True).start()
-        cls.addClassCleanup(hospital.server_close)
-        cls.addClassCleanup(hospital.shutdown)
+        cls.ris = cls.enterClassContext(Ris(nodes))
         nodes.start()
         people = (READER, REGULATOR, SUPPORT, ADMINISTRATOR, AUDITOR, HOSPITAL, STRANGER)
-        pages = ("--pages", os.environ["VIGIE_PAGES"]) if "VIGIE_PAGES" in os.environ else ()
-        nodes.run("board", [nodes.program("vigie-board"), nodes.path("lyon", "board.toml"), *pages,
-                            *(word for one in people for word in ("--enter", nodes.person(one)))])
-
-        def printed():
-            links = re.findall(r"(?m)^enter (\S+) ", nodes.log("board"))
-            return len(links) == len(people) and dict(zip(people, links))
-        cls.links = wait_until("the board", printed, TIMEOUT)
-        cls.address = cls.links[READER].partition("/enter/")[0]
+        cls.board = nodes.start_board("lyon", people)
+        cls.address = cls.board.address
         cls.page = Browser(1366, 768)
         cls.addClassCleanup(cls.page.end)
 
@@ -72,11 +51,11 @@ class Administration(EndToEnd):
         self.assertEqual(self.page.complaints(), [])
 
     def at(self, person):
-        return Board(self.address).enter(self.links[person])
+        return self.board.log_in(person)
 
     def open(self, person, address):
         self.page.open("about:blank")
-        self.page.open(self.links[person] + address)
+        self.page.open(self.board.link(person) + address)
         self.page.wait("the tabs", lambda: self.page.run("return document.querySelector('.admin')"), TIMEOUT)
 
     def picture(self, name):
@@ -179,6 +158,7 @@ class Administration(EndToEnd):
         self.assertTrue(is_refused(link))
         self.assertEqual(self.logged_in({**ACCOUNT, "name": name}).ask("me")["roles"], ["reader"])
 
+    @pytest.mark.short
     def test_a_person_leaves_in_one_step(self):
         login = {**ACCOUNT, "name": "manipulateur ch-avignon"}
         public = Board(self.address).ask("enrol", login)["public"]
@@ -221,6 +201,7 @@ class Administration(EndToEnd):
         return exam
 
     def test_a_refused_report_is_sent_again_and_audited(self):
+        self.ris.answer = refuse_unknown_patient
         exam = self.sign_a_report()
         for person in (SUPPORT, ADMINISTRATOR):
             self.open(person, "#admin/feeds?state=trouble")
@@ -229,7 +210,7 @@ class Administration(EndToEnd):
             self.assertRegex(feed, "(?s)Gap.*envoi refusé")
             self.assertNotIn("ROUSSEL", self.page.shown())
         self.picture("feeds")
-        HospitalSystem.knows_patient = True
+        self.ris.answer = messages.acknowledgement
         self.press_in_row(exam, "Renvoyer")
         self.page.type("Motif", "patient créé dans le RIS")
         self.page.press("Renvoyer")
@@ -243,7 +224,7 @@ class Administration(EndToEnd):
     def check_a_download_with_a_reason(self, exam):
         page = self.page
         page.open("about:blank")
-        page.open(f"{self.links[STRANGER]}#exam/{exam}")
+        page.open(f"{self.board.link(STRANGER)}#exam/{exam}")
         for reason, shown in ((".", "Un mot suffit"), ("AVC", "CONCLUSION")):
             page.type("Motif", reason, replace=True)
             page.press("Accéder")

@@ -1,22 +1,21 @@
 """A centre works alone and returns, as its reader and its hospital see it in Chromium and at a console.
 
-    tests/e2e/board_alone_test.py BUILD      VIGIE_PAGES=DIR serves the compiled pages from there.
-                                             VIGIE_PICTURES=DIR saves a picture of each step there.
+VIGIE_PICTURES=DIR saves a picture of each step there.
 """
-import glob
 import os
-import pathlib
-import re
 import shutil
 import tempfile
 
+import pytest
+
 from alone_centre import AloneCentre, stroke, with_side
 from federation import wait_until
-from federation.board import Board
 from federation.browser import Browser
 from federation.cut import wait_for_state
 from support.case import EndToEnd
 from support.programs import bin_dir
+
+pytestmark = pytest.mark.represented_by("e2e/alone")
 
 SITE, TIMEOUT = "marseille", 120
 READER, CONSOLE_READER, REMOTE_READER, HOSPITAL, DUTY_HEAD = 107, 108, 101, 501, 401
@@ -30,38 +29,29 @@ class WorkingAlone(EndToEnd):
     def setUp(self):
         sites = ("lyon", "bordeaux", SITE)
         self.nodes = nodes = AloneCentre(tempfile.mkdtemp(prefix="vigie-e2e-"), bin_dir(), sites)
-        self.addCleanup(shutil.rmtree, nodes.folder)
-        self.addCleanup(nodes.end)
+        self.addCleanup(self.end_federation)
         nodes.found(seconds=2)
-        files = [glob.glob(nodes.path("people", f"{person}-*.toml"))[0] for person in LINKED]
-        pages = os.environ.get("VIGIE_PAGES")
-        nodes.run("board", [nodes.program("vigie-board"), nodes.path(SITE, "board.toml"),
-                            *(("--pages", pages) if pages else ()),
-                            *(word for file in files for word in ("--enter", file))])
-        wait_until("the board", lambda: len(self.login_links()) == len(LINKED), TIMEOUT)
+        self.board = nodes.start_board(SITE, LINKED)
         self.page = Browser(1366, 768)
         self.addCleanup(self.page.end)
         self.tabs = {}
 
-    def login_links(self):
-        log = pathlib.Path(self.nodes.log_file("board")).read_text("utf-8")
-        return dict(zip(LINKED, re.findall(r"(?m)^enter (\S+) ", log)))
+    def end_federation(self):
+        self.nodes.end()
+        shutil.rmtree(self.nodes.folder)  # not reached if a journal does not replay
 
     def at(self, person):
         """Each person has a tab under a host name of their own, and so a login of their own."""
         if person not in self.tabs:
             self.page.driver.switch_to.new_window("tab")
             self.page.resize(1366, 768)
-            self.page.open(self.login_links()[person].replace("127.0.0.1", f"p{person}.localhost", 1))
+            self.page.open(self.board.link(person).replace("127.0.0.1", f"p{person}.localhost", 1))
             self.tabs[person] = self.page.driver.current_window_handle
         self.page.driver.switch_to.window(self.tabs[person])
         return self.page
 
     def api(self, person):
-        link = self.login_links()[person]
-        board = Board(re.match(r"https?://[^/]+", link)[0], "fr")
-        board.enter(link)
-        return board
+        return self.board.log_in(person, "fr")
 
     def sees(self, text, picture=""):
         self.page.reads(text, TIMEOUT)

@@ -7,7 +7,6 @@ VIGIE_BOARD names another vigie-board to test, such as one built with AddressSan
 import base64
 import collections
 import concurrent.futures
-import glob
 import itertools
 import json
 import os
@@ -21,7 +20,8 @@ import unittest
 import urllib.error
 import urllib.parse
 import urllib.request
-from pathlib import Path
+
+import pytest
 
 from federation import stop, wait_until
 from federation.board import Board, record, totp_code
@@ -56,44 +56,31 @@ class Api(EndToEnd):
         cls.addClassCleanup(cls.nodes.end)
         cls.nodes.start()
         shutil.copytree(RELEASED, cls.nodes.path("lyon", "board"), dirs_exist_ok=True)
-        cls.address = "http://" + cls.nodes.toml("lyon", "board.toml")["listen"]
-        cls.start_board()
+        cls.board = cls.nodes.start_board(people=cls.nodes.people())
+        cls.address = cls.board.address
         Api.description = description()
 
     @classmethod
     def tearDownClass(cls):
         cls().stop_board()
 
-    @classmethod
-    def start_board(cls):
-        people = sorted(glob.glob(cls.nodes.path("people", "*.toml")))
-        Path(cls.nodes.log_file("board")).write_text("")
-        program = os.environ.get("VIGIE_BOARD") or cls.nodes.program("vigie-board")
-        cls.nodes.run("board", [program, cls.nodes.path("lyon", "board.toml"),
-                                *(word for file in people for word in ("--enter", file))])
-
-        def printed():
-            return re.findall(r"(?m)^enter (\S+) .*/(\d+)-.*\n", cls.nodes.log("board"))
-        wait_until("the board's links", lambda: len(printed()) == len(people), TIMEOUT)
-        cls.links = {person: link for link, person in printed()}
-
     def stop_board(self):
-        (code,) = stop(self.nodes.running.pop("board"), seconds=TIMEOUT)
+        (code,) = stop(self.nodes.running.pop(self.board.name), seconds=TIMEOUT)
         self.assertEqual((code, self.sanitiser_report()), (0, ""))
 
     def sanitiser_report(self):
-        found = re.search(r"(?s)(ERROR: \w+Sanitizer|runtime error).*", self.nodes.log("board"))
+        found = re.search(r"(?s)(ERROR: \w+Sanitizer|runtime error).*", self.nodes.log(self.board.name))
         return found[0] if found else ""
 
     def setUp(self):
         self.started.add(self.id())
 
     def tearDown(self):
-        self.assertNotIn("route_not_described", self.nodes.log("board"))
+        self.assertNotIn("route_not_described", self.nodes.log(self.board.name))
         self.assertEqual(self.sanitiser_report(), "")
 
     def at(self, person):
-        return Board(self.address).enter(self.links[person])
+        return self.board.log_in(person)
 
     def note(self, method, target, has_run=True):
         """A request that was stopped before its route has exercised only the parameter `as`."""
@@ -460,6 +447,7 @@ class Routes(BusyRoom):
         event_stream.socket.send(re.search(r'`(\{"op": "beat".*?)`', GUIDE)[1])
         self.assertEqual(self.first(event_stream, "beat")["mark"], 1000)
 
+    @pytest.mark.short
     def test_events_resume_after_a_cursor(self):
         head, hospital = self.at(DUTY_HEAD), self.at(HOSPITAL)
         cursor = self.first(self.listen(head, "duty_head"), "view")["cursor"]
@@ -470,12 +458,13 @@ class Routes(BusyRoom):
         self.first(self.listen(head, "duty_head", "&from=x"), "view")
         self.assertEqual(self.first(self.listen(head, "reader"), "lost")["code"], "unauthorised")
 
+    @pytest.mark.short
     def test_a_stale_tab_does_nothing_as_the_next_person(self):
         browser = self.at(REGULATOR)
         first = self.ok(browser, "GET me")
         open_tab = self.listen(browser, "regulator", "&as=" + first["person"])
         self.first(open_tab, "view")
-        browser.enter(self.links["202"])
+        browser.enter(self.board.link(202))
         self.first(open_tab, "logged_out")
         self.assertNotEqual(self.ok(browser, "GET me")["draft_key"], first["draft_key"])
         exam = self.request(self.at(HOSPITAL))
@@ -500,6 +489,7 @@ class Routes(BusyRoom):
         self.assertEqual(self.ok(other, "GET seen")["marks"], ["00000000000000ab"])
         self.assertEqual(self.ok(self.at(OTHER_HOSPITAL), "GET seen")["marks"], [])
 
+    @pytest.mark.short
     def test_two_tabs_cannot_overwrite_each_other_across_a_restart(self):
         draft = "drafts/request-1?kind=request"
         hospital = self.at(HOSPITAL)
@@ -507,7 +497,7 @@ class Routes(BusyRoom):
         old = self.ok(hospital, f"PUT {draft}&revision=0", {"name": "ROUS"})["revision"]
         new = self.ok(hospital, f"PUT {draft}&revision={old}", {"name": "ROUSSEL"})["revision"]
         self.stop_board()
-        self.start_board()
+        self.board.start()
         hospital = self.at(HOSPITAL)
         self.assertEqual(self.ok(hospital, "GET me")["draft_key"], key)
         for method, revision in (("PUT", 0), ("PUT", old), ("DELETE", old)):
@@ -526,6 +516,7 @@ class Routes(BusyRoom):
         for bad in ("x?revision=", "x?revision=undefined", "x?kind=all", "x?kind=A/B", "%FF", "x" * 129):
             self.refused(400, "bad_value", hospital, "PUT drafts/" + bad, {})
 
+    @pytest.mark.short
     def test_a_released_account_and_draft_still_work(self):
         account = json.loads(next(RELEASED.glob("people/*.json")).read_text("utf-8"))
         self.nodes.vigie("key", "confirm", account["name"], f'public = "{account["public"]}"',
@@ -550,6 +541,7 @@ class Routes(BusyRoom):
             self.assertEqual(detail["sealed"]["patient"]["birth_date"], stored)
             self.assertIn("cancel", [action["name"] for action in detail["actions"]])
 
+    @pytest.mark.short
     def test_a_form_is_shown_whole_or_refused(self):
         hospital = self.at(HOSPITAL)
         keys = set(self.description.document["components"]["schemas"]["ExamForm"]["properties"])
@@ -570,6 +562,7 @@ class Routes(BusyRoom):
             refusal = self.refused(400, "bad_value", hospital, "POST requests", {**FORM, **wrong})
             self.assertEqual(refusal["field"], field)
 
+    @pytest.mark.short
     def test_an_addition_keeps_the_patient_and_stops_an_accepted_exam(self):
         hospital, regulator = self.at(HOSPITAL), self.at(REGULATOR)
         patient = {"name": "VASSEUR", "given": "Odile", "birth_date": "1948-05-17"}  # with no known allergy
@@ -597,6 +590,7 @@ class Routes(BusyRoom):
         self.do(browser, "ack_change", **shown)
         self.assertNotIn("ack_change", self.ok(browser, f"GET exams/{exam}")["allows"])
 
+    @pytest.mark.short
     def test_an_exam_from_a_changed_side_to_a_resent_report(self):
         hospital, head, reader = self.at(HOSPITAL), self.at(DUTY_HEAD), self.at(READER)
         exam = self.request(hospital, id="changes", side="left", allergy="iode")
@@ -659,6 +653,7 @@ class Routes(BusyRoom):
                 if route != "events":
                     self.assertIn(200, (self.final_status(browser, request) for browser in browsers), request)
 
+    @pytest.mark.short
     def test_messages_phrases_and_searches(self):
         hospital, reader = self.at(HOSPITAL), self.at(READER)
         exam = self.request(hospital)
@@ -762,6 +757,7 @@ class Routes(BusyRoom):
         for exam in exams:
             self.do(hospital, "cancel", exam=exam, reason="fin du test")
 
+    @pytest.mark.short
     def test_the_pages_repeat_no_label_and_use_no_unknown_text(self):
         labels = self.ok(self.at(READER), "GET labels")
         shared = {f"{group}_{name}" for group, names in labels.items() for name in names}
@@ -883,7 +879,8 @@ class Commands(BusyRoom):
 
 
 def tearDownModule():
-    if len(Api.started) < unittest.TestLoader().loadTestsFromName(__name__).countTestCases():
+    """Only a run of every case must have covered the whole API."""
+    if len(Api.started) < unittest.TestLoader().loadTestsFromModule(sys.modules[__name__]).countTestCases():
         return
     api = Api()
     api.assertEqual(set(api.described()) - api.exercised, set())

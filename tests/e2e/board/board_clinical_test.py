@@ -1,25 +1,24 @@
 """No clinical state lives in one browser, and a cut hides no critical result. In Chromium.
 
-    tests/e2e/board_clinical_test.py BUILD   VIGIE_PAGES=DIR serves the compiled pages from there.
-                                             VIGIE_PICTURES=DIR saves pictures there.
+VIGIE_PICTURES=DIR saves a picture of each step there.
 """
-import glob
 import json
 import os
 import pathlib
 import re
 import shlex
 import shutil
-import socket
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
+import pytest
+
 from alone_centre import AloneCentre
 from federation import Federation, wait_until
-from federation.board import Board, Refused
+from federation.board import Board, BoardServer, Refused
 from federation.browser import Browser
-from hospitals import mllp
+from hospitals import messages, mllp
 from support.board.login_rig import PASSWORD
 from support.case import EndToEnd
 from support.programs import bin_dir
@@ -31,40 +30,39 @@ LYON_READER, READER, TECHNOLOGIST = 101, 107, 301
 PEOPLE = (HOSPITAL, OTHER_HOSPITAL, REGULATOR, COLLEAGUE, HEAD, LYON_READER, READER, TECHNOLOGIST)
 LYON, MARSEILLE = "lyon", "marseille"
 PLAIN_CT = "TDM abdomen et pelvis sans injection"
-ORDER = "\r".join((
-    "MSH|^~\\&|RIS|CH-GAP|VIGIE|GARDE|20260105220000||ORM^O01|M1|P|2.5.1|||||FRA|UNICODE UTF-8",
-    "PID|||7001^^^CH-GAP^PI||ETIENNE^Paul||19500607|M", "PV1||I|CHIR||||||||||||||||V77",
-    "ORC|NW|CMD7001^RIS", "OBR|1|CMD7001^RIS||X1^Scanner du genou gauche|||||||||Chute|||||||||||CT"))
+
+
+def knee_order(control: str, *more: str) -> str:
+    return messages.message(
+        "ORM^O01", "PID|||7001^^^CH-GAP^PI||ETIENNE^Paul||19500607|M", "PV1||I|CHIR||||||||||||||||V77",
+        f"ORC|{control}|CMD7001^RIS",
+        "OBR|1|CMD7001^RIS||X1^Scanner du genou gauche|||||||||Chute|||||||||||CT", *more)
 
 
 class Rig(EndToEnd):
     nodes: Federation
 
     def setUp(self) -> None:
-        self.links: dict[str, dict[int, str]] = {}
+        self.boards: dict[str, BoardServer] = {}
         self.logins: dict[tuple[int, str], Board] = {}
         self.tabs: dict[tuple[int, str, str], str] = {}
         self.page = Browser(1366, 768)
         self.addCleanup(self.page.end)
 
     def start_board(self, site: str) -> None:
-        nodes, pages = self.nodes, os.environ.get("VIGIE_PAGES")
-        files = {person: file for person in PEOPLE
-                 for file in glob.glob(nodes.path("people", f"{person}-*.toml"))}
-        nodes.run("board-" + site, [nodes.program("vigie-board"), nodes.path(site, "board.toml"),
-                                    *(("--pages", pages) if pages else ()),
-                                    *(word for file in files.values() for word in ("--enter", file))])
-        log = pathlib.Path(nodes.log_file("board-" + site))
+        self.boards[site] = self.nodes.start_board(site, PEOPLE)
 
-        def links() -> list[str]:
-            return re.findall(r"(?m)^enter (\S+) ", log.read_text("utf-8"))
-        wait_until("the board", lambda: len(links()) == len(files), TIMEOUT)
-        self.links[site] = dict(zip(files, links()))
+    def console(self, subcommand: str, person: int) -> Screen:
+        screen = Screen(self.nodes, subcommand, person=pathlib.Path(self.nodes.person(person)).stem)
+        self.addCleanup(screen.end)
+        return screen
+
+    def feed(self, message: str) -> None:
+        self.assertIn(b"MSA|AA", mllp.send_to(self.nodes.port(LYON, "ch-gap-ris"), message))
 
     def api(self, person: int, site: str = LYON) -> Board:
         if (person, site) not in self.logins:
-            link = self.links[site][person]
-            self.logins[person, site] = Board(link.partition("/enter/")[0], "fr").enter(link)
+            self.logins[person, site] = self.boards[site].log_in(person, "fr")
         return self.logins[person, site]
 
     def at(self, person: int, site: str = LYON, host: str = "127.0.0.1") -> None:
@@ -72,7 +70,7 @@ class Rig(EndToEnd):
         if (person, site, host) not in self.tabs:
             self.page.driver.switch_to.new_window("window")
             self.page.resize(1366, 768)
-            self.page.open(self.links[site][person].replace("127.0.0.1", host, 1))
+            self.page.open(self.boards[site].link(person).replace("127.0.0.1", host, 1))
             self.tabs[person, site, host] = self.page.driver.current_window_handle
         self.page.driver.switch_to.window(self.tabs[person, site, host])
 
@@ -130,9 +128,7 @@ class AbsentTechnologist(Rig):
         self.nodes.start()
         self.start_board(LYON)
         exam, hospital, regulator = self.request("ABSENT"), self.api(HOSPITAL), self.api(REGULATOR)
-        (file,) = glob.glob(self.nodes.path("people", f"{COLLEAGUE}-*.toml"))
-        console = Screen(self.nodes, "regulate", person=pathlib.Path(file).stem)
-        self.addCleanup(console.end)
+        console = self.console("regulate", COLLEAGUE)
         console.sees(exam)
         regulator.do("claim", exam=exam)
         regulator.do("accept", exam=exam, relevance="yes", protocol="ABDO-TDM v3", urgency="p1")
@@ -167,8 +163,7 @@ class Workstations(Rig):
         self.start_board(LYON)
 
     def test_an_addition_to_an_hl7_order_keeps_the_order_and_what_colleagues_add(self) -> None:
-        with socket.create_connection(("127.0.0.1", self.nodes.port(LYON, "ch-gap-ris"))) as connection:
-            self.assertIn(b"MSA|AA", mllp.exchange(connection, ORDER.encode()))
+        self.feed(knee_order("NW"))
         hospital = self.api(HOSPITAL)
         exam = hospital.ask("exams")["exams"][0]["exam"]
         before, path = hospital.ask("exams/" + exam), "requests/" + exam
@@ -203,6 +198,7 @@ class Workstations(Rig):
         hospital.do("cancel", exam=exam, reason="patient parti")
         self.assertEqual(refusal(hospital, {"allergy": "non"}), "wrong_state")
 
+    @pytest.mark.short
     def test_the_technologist_sees_the_checklist_and_acknowledges_late_text_at_the_start(self) -> None:
         exam, hospital = self.request("TARDIF"), self.api(HOSPITAL)
         self.at(REGULATOR, host="regulator.localhost")
@@ -235,16 +231,14 @@ class Workstations(Rig):
 
     def test_acknowledgements_are_counted_for_the_feed_that_sent_the_text(self) -> None:
         regulator = self.api(REGULATOR)
-        with socket.create_connection(("127.0.0.1", self.nodes.port(LYON, "ch-gap-ris"))) as connection:
-            mllp.exchange(connection, ORDER.encode())
-            ordered, typed = regulator.ask("exams")["exams"][0]["exam"], self.request("SAISI")
-            for exam in ordered, typed:
-                regulator.do("claim", exam=exam)
-                regulator.do("accept", exam=exam, relevance="yes", protocol="ABDO-TDM v3", urgency="p1")
-            self.api(HOSPITAL).ask("requests/" + typed, {"question": "Vient avec sa fille"})
-            for note in "Perfusé", "Brancard":
-                change = ORDER.replace("|NW|", "|XO|").replace("|M1|", f"|M{len(note)}|")
-                mllp.exchange(connection, f"{change}\rNTE|1||{note}".encode())
+        self.feed(knee_order("NW"))
+        ordered, typed = regulator.ask("exams")["exams"][0]["exam"], self.request("SAISI")
+        for exam in ordered, typed:
+            regulator.do("claim", exam=exam)
+            regulator.do("accept", exam=exam, relevance="yes", protocol="ABDO-TDM v3", urgency="p1")
+        self.api(HOSPITAL).ask("requests/" + typed, {"question": "Vient avec sa fille"})
+        for note in "Perfusé", "Brancard":
+            self.feed(knee_order("XO", f"NTE|1||{note}"))
         counted = re.findall(r'text_acknowledgements_total.*feed="(.*?)".* ([1-9])\n',
                              self.nodes.http(LYON, "/metrics"))
         self.assertEqual(counted, [("ch-gap-ris", "1")])
@@ -253,9 +247,7 @@ class Workstations(Rig):
         exam = self.request("CONSOLE")
 
         def console(subcommand: str, person: int) -> Screen:
-            (file,) = glob.glob(self.nodes.path("people", f"{person}-*.toml"))
-            screen = Screen(self.nodes, subcommand, person=pathlib.Path(file).stem)
-            self.addCleanup(screen.end)
+            screen = self.console(subcommand, person)
             screen.sees(exam)
             return screen
         regulator = console("regulate", REGULATOR)
@@ -318,9 +310,7 @@ class Workstations(Rig):
         self.press("Accepter :")
         self.sees("Choc à l'iode", "dialog", "unread")
         self.api(REGULATOR).do("release_claim", exam=exam)
-        (file,) = glob.glob(self.nodes.path("people", f"{COLLEAGUE}-*.toml"))
-        console = Screen(self.nodes, "regulate", person=file.removesuffix(".toml"))
-        self.addCleanup(console.end)
+        console = self.console("regulate", COLLEAGUE)
         listed = console.sees(exam)
         console.type(f"prendre {exam}\r")
         console.sees("CRANE-TDM", listed)
@@ -355,13 +345,16 @@ class Cut(Rig):
         super().setUp()
         self.nodes = AloneCentre(tempfile.mkdtemp(prefix="vigie-e2e-"), bin_dir(),
                                  (LYON, "bordeaux", MARSEILLE))
-        self.addCleanup(shutil.rmtree, self.nodes.folder)
-        self.addCleanup(self.nodes.end)
+        self.addCleanup(self.end_federation)
         self.nodes.found(seconds=2)
         self.nodes.regulator.process.terminate()
         self.nodes.regulator.end(TIMEOUT)
         for site in (LYON, MARSEILLE):
             self.start_board(site)
+
+    def end_federation(self) -> None:
+        self.nodes.end()
+        shutil.rmtree(self.nodes.folder)  # not reached if a journal does not replay
 
     def sign(self, reader: int, site: str, exam: str, text: str) -> None:
         self.api(reader, site).do("sign", exam=exam, text="CONCLUSION : " + text, critical="CRITIQUE")
@@ -409,7 +402,7 @@ class Cut(Rig):
 
     def test_a_locked_screen_alerts_without_patient_data(self) -> None:
         stored, shared = self.being_read("ISOLE", READER, MARSEILLE), self.being_read("COMMUN", LYON_READER)
-        address = self.links[LYON][HOSPITAL].partition("/enter/")[0]
+        address = self.boards[LYON].address
         name = self.api(HOSPITAL).ask("me")["name"]
         command = Board(address).ask("enrol", {"name": name, "password": PASSWORD})["command"]
         self.nodes.vigie(*shlex.split(command)[1:], patience=50)

@@ -1,21 +1,22 @@
 """A reader, a regulator and a requester have unsent work when their centre fails, in each way that it can.
 
-    tests/e2e/board_failover_test.py BUILD [--timed] [--firefox]
-
---timed     prints each cell's time, and allows 15 seconds
---firefox   runs only the reader's column, in Firefox; needs geckodriver
-VIGIE_PAGES=DIR serves the compiled pages from there. VIGIE_PICTURES=DIR saves a picture of each cell.
+VIGIE_TIMED=1       prints each cell's time, and allows 15 seconds (ops/check boards)
+VIGIE_FIREFOX=1     runs only the reader's column, in Firefox; needs geckodriver
+VIGIE_PICTURES=DIR  saves a picture of each cell
 """
+import os
 import signal
-import sys
 import time
 import unittest
 from collections.abc import Callable
 
+import pytest
+
 from federation import stop
 from support.board.failover_rig import HOME, SITES
-from support.board.failover_users import BOARD, IS_FIREFOX, IS_TIMED, Case, Reader, Regulator, Requester, User
+from support.board.failover_users import BOARD, IS_FIREFOX, Case, Reader, Regulator, Requester, User
 
+IS_TIMED = bool(os.environ.get("VIGIE_TIMED"))
 SECONDS_MAX = 15
 
 
@@ -139,6 +140,16 @@ class Table(Case):
         self.finish()
 
 
-if __name__ == "__main__":
-    sys.argv = [word for word in sys.argv if word not in ("--timed", "--firefox")]
-    demo.main()
+@unittest.skipIf(IS_TIMED, "not a cell")
+class ReaderOnly(Case):
+    """One browser instead of the table's three, for ops/test."""
+
+    @pytest.mark.short
+    def test_a_report_survives_the_loss_of_its_node_and_board(self) -> None:
+        self.centres.kill9(HOME, BOARD)
+        self.reader.type_on(" et après")
+        self.reader.tab.wait("another board", self.reader.tab.has_moved)
+        self.reader.wait_until_working()
+        self.reader.tab.reload()
+        self.reader.wait_until_working()
+        self.finish()

@@ -4,18 +4,21 @@ VIGIE_PICTURES=DIR keeps screenshots there."""
 import concurrent.futures
 import contextlib
 import itertools
-import socket
-import threading
 import time
 import urllib.parse
 from collections.abc import Iterator
 from typing import Any
 
+import pytest
+
 from federation import wait_until
 from federation.board import Board
+from federation.relay import Relay
 from support.board.reader_screen import HEAD, HOSPITAL, ORDERS, REGULATOR, TECHNOLOGIST, TIMEOUT, Window
 from support.board.three_boards import FORM, Web
 from support.nodes import Nodes
+
+pytestmark = pytest.mark.represented_by("e2e/board")
 
 #: Each reader has their own modality and region, so that the cases can run at the same time.
 PRIVILEGES = dict(zip(map(str, range(101, 110)),
@@ -27,57 +30,12 @@ HOLD_MODE_REPLIES = """
     send(url, options).finally(() => String(url).includes('set_reader') && released);"""
 
 
-class Network:
-    """A TCP relay to a port on loopback. No connection survives a gap."""
-
-    def __init__(self, target: int):
-        self.target = target
-        self.listener = socket.create_server(("127.0.0.1", 0))
-        self.port = self.listener.getsockname()[1]
-        self.fault = ""
-        self.sockets: list[socket.socket] = []
-        threading.Thread(target=self.accept, daemon=True).start()
-
-    def accept(self) -> None:
-        with contextlib.suppress(OSError):
-            while True:
-                near = self.listener.accept()[0]
-                if self.fault == "closed":
-                    near.close()
-                    continue
-                far = socket.create_connection(("127.0.0.1", self.target))
-                self.sockets += [near, far]
-                for ends in ((near, far), (far, near)):
-                    threading.Thread(target=self.copy, args=ends, daemon=True).start()
-
-    def copy(self, source: socket.socket, sink: socket.socket) -> None:
-        with contextlib.suppress(OSError):
-            while data := source.recv(65536):
-                if not self.fault:
-                    sink.sendall(data)
-            if not self.fault:
-                sink.shutdown(socket.SHUT_WR)
-
-    def close_connections(self) -> None:
-        while self.sockets:
-            with self.sockets.pop() as one, contextlib.suppress(OSError):
-                one.shutdown(socket.SHUT_RDWR)
-
-    @contextlib.contextmanager
-    def gap(self, fault: str, seconds: float = 0) -> Iterator[None]:
-        """@param fault "closed" or "silent". It lasts for the block, and for at least `seconds`."""
-        end = time.monotonic() + seconds
-        self.fault = fault
-        if fault == "closed":
-            self.close_connections()
-        yield
-        time.sleep(max(0, end - time.monotonic()))
-        self.fault = ""
-        self.close_connections()
-
-    def end(self) -> None:
-        self.sockets.append(self.listener)
-        self.close_connections()
+@contextlib.contextmanager
+def lasting(seconds: float) -> Iterator[None]:
+    """The block takes at least this long."""
+    end = time.monotonic() + seconds
+    yield
+    time.sleep(max(0, end - time.monotonic()))
 
 
 class Gaps(Web):
@@ -96,11 +54,10 @@ class Gaps(Web):
         cls.head = cls().at("lyon", HEAD)
         cls.head.do("take_duty", number=cls.head.ask("status")["duty"]["number"])
 
-    def open_screen(self, reader: str) -> tuple[Window, Network, Board]:
+    def open_screen(self, reader: str) -> tuple[Window, Relay, Board]:
         """@return Also the API under the page's login, over a network that does not fail."""
         link = urllib.parse.urlsplit(self.login_links["lyon"][reader])
-        network = Network(link.port)
-        self.addCleanup(network.end)
+        network = self.enterContext(Relay(link.port))
         page = Window(1366, 768)
         self.addCleanup(page.end)
         page.open(f"http://127.0.0.1:{network.port}{link.path}")
@@ -164,7 +121,7 @@ class Gaps(Web):
 
     def idle_gap(self, reader: str, exam: str, fault: str, seconds: int) -> None:
         page, network, api = self.open_screen(reader)
-        with network.gap(fault, seconds):
+        with network.gap(fault), lasting(seconds):
             if fault == "closed":
                 self.await_lost_contact(api)
             self.complete(exam)
@@ -183,7 +140,7 @@ class Gaps(Web):
         page, network, api = self.open_screen(reader)
         self.complete(exam)
         self.begin_report(page)
-        with network.gap(fault, seconds):
+        with network.gap(fault), lasting(seconds):
             page.wait("the warning", lambda: page.has("[data-region=service]"))
         page.reads("liaison ok")
         if self.detail(exam)["state"] == "OFFERED":  # its lease has ended

@@ -5,7 +5,9 @@ import subprocess
 import urllib.error
 import urllib.request
 from pathlib import Path
+from unittest import mock
 
+import pytest
 import yaml  # type: ignore[import]
 
 from federation import kill, wait_until
@@ -14,6 +16,8 @@ from installer import channel, inventory, machine, monitoring
 from installer.system import Failure
 from support.case import EndToEnd
 from support.programs import OPS
+
+pytestmark = pytest.mark.waits
 
 TIMEOUT = 90
 
@@ -31,7 +35,7 @@ class Health(EndToEnd):
         self.start_board()
 
     def start_board(self) -> None:
-        self.nodes.run("board", [self.nodes.program("vigie-board"), self.nodes.path("lyon", "board.toml")])
+        self.board = self.nodes.start_board(wait=False)
         machine.wait_for_http("vigie-board", self.address, "/healthz", TIMEOUT, True)
 
     def get(self, path: str) -> tuple[int, str]:
@@ -48,6 +52,7 @@ class Health(EndToEnd):
             return code == status and facts.items() <= json.loads(text).items()
         wait_until(f"{status} {facts}", is_so, TIMEOUT, every=0.3)
 
+    @pytest.mark.short
     def test_a_board_is_ready_while_its_users_can_work(self) -> None:
         self.begin("lyon", "bordeaux", "marseille")
         self.becomes(503, has_node=False)
@@ -69,7 +74,7 @@ class Health(EndToEnd):
         kill(self.nodes.running.pop("lyon"))
         self.becomes(503, has_node=False, works_alone=False)
 
-        self.nodes.stop("board")
+        self.nodes.stop(self.board.name)
         self.nodes.edit("lyon/board.toml", (r"(?m)^key_file = .*\n", ""))
         self.start_board()
         self.becomes(200)
@@ -78,7 +83,7 @@ class Health(EndToEnd):
         self.begin("lyon")
         nodes = self.nodes
         nodes.start()
-        monitoring.SAMPLES = Path(OPS, "alerts")
+        self.enterContext(mock.patch.object(monitoring, "SAMPLES", OPS / "alerts"))
         centre = inventory.Centre("lyon", "LYS", "127.0.0.1", board_url="https://" + self.address)
         jobs = monitoring.prometheus(inventory.Inventory("test", "A", [centre]))["scrape_configs"][:2]
         jobs[0]["static_configs"][0]["targets"] = [nodes.toml("lyon", "site.toml")["http_listen"]]
@@ -97,7 +102,7 @@ class Health(EndToEnd):
                 return text in reply.read().decode()
         page = "Restore the service at lyon. Its web board is down"
         wait_until("a scrape", lambda: has("query?query=vigie_board_ready", '"1"'), TIMEOUT, every=0.5)
-        kill(nodes.running.pop("board"))
+        self.board.kill()
         wait_until("the page", lambda: has("alerts", page), TIMEOUT, every=0.5)
         self.start_board()
         wait_until("its end", lambda: not has("alerts", "VigieBoardDown"), TIMEOUT, every=0.5)

@@ -1,15 +1,20 @@
 """60 browsers on one board while exams come ten times as fast as in a busy hour: the screens get them, in
-bounded memory. `ops/check latency` limits how late they are."""
+bounded memory. With VIGIE_TIMED=1, which `ops/check latency` sets, their delay is limited too."""
+import os
 import selectors
 import sys
 import time
 
+import pytest
+
 from support.board.three_boards import FORM, Web
+
+pytestmark = pytest.mark.long
 
 BROWSERS = 60
 SECONDS = 12
 EVERY = 0.36  # 10,000 exams an hour
-DELAY_MS = {}  # the median and p99 of the last run
+MEDIAN_MS_MAX, P99_MS_MAX = 50, 100
 
 
 class Load(Web):
@@ -60,5 +65,7 @@ class Load(Web):
         memory = self.resident_mb("lyon")
         print(f"\n{asked} exams, {len(late)} screens: {half:.0f} ms late, 99 of 100 at most {most:.0f} ms; "
               f"{memory:.0f} MB", file=sys.stderr)
-        DELAY_MS.update(median=half, p99=most)
         self.assertLess(memory, 160)
+        if os.environ.get("VIGIE_TIMED"):
+            self.assertLess(half, MEDIAN_MS_MAX, "board delay, median")
+            self.assertLess(most, P99_MS_MAX, "board delay, p99")

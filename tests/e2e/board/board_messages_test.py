@@ -1,13 +1,13 @@
-"""Messages on an exam, notices and the pages' addresses, in Chromium.
+"""Messages on an exam, notices and the pages' addresses, in Chromium."""
 
-    tests/e2e/board_messages_test.py BUILD      VIGIE_PAGES=DIR serves the compiled pages from there.
-"""
-import os
+import pytest
 
 from federation import wait_until
 from federation.browser import Browser
 from support.board.world import ASSISTANT, TIMEOUT, World
 from support.case import EndToEnd
+
+pytestmark = pytest.mark.represented_by("e2e/board_screens")
 
 READER, HOSPITAL, OTHER_HOSPITAL = "104", "501", "502"
 TEXT = "<b>Glasgow 9</b> depuis =1+1 minutes"
@@ -16,7 +16,7 @@ TEXT = "<b>Glasgow 9</b> depuis =1+1 minutes"
 class Messages(EndToEnd):
     @classmethod
     def setUpClass(cls):
-        cls.world = World((READER, HOSPITAL, OTHER_HOSPITAL), os.environ.get("VIGIE_PAGES", ""))
+        cls.world = World((READER, HOSPITAL, OTHER_HOSPITAL))
         cls.addClassCleanup(cls.world.end)
         cls.world.start()
         cls.page = Browser(1366, 768)

@@ -1,14 +1,16 @@
 """What a reader may do while their page moves to another board: sign, reload, lock, log out, use more tabs.
-
-    tests/e2e/board_move_test.py BUILD
 """
 import signal
 import time
 from pathlib import Path
 
+import pytest
+
 from federation.board import Board
 from support.board.failover_rig import HOME, PASSWORD, READER, SITES, Tab
 from support.board.failover_users import BOARD, Case
+
+pytestmark = pytest.mark.represented_by("e2e/board_failover")
 
 
 class Move(Case):

@@ -3,10 +3,10 @@ Bordeaux and closes, and then Marseille's node fails and returns."""
 import csv
 import datetime
 import glob
-import os
-import re
 import shlex
 import zoneinfo
+
+import pytest
 
 from federation import kill, wait_until
 from federation.board import Board, Refused
@@ -27,31 +27,19 @@ class Overview(EndToEnd):
                              close_after="1 s")
         self.nodes.start()
         self.nodes.listen()
-        self.links = {**self.serve("marseille", HEAD, SUPPORT, AGENCY, HOSPITAL),
-                      **self.serve("bordeaux", READER)}
+        self.marseille = self.nodes.start_board("marseille", (HEAD, SUPPORT, AGENCY, HOSPITAL))
+        self.bordeaux = self.nodes.start_board("bordeaux", [READER])
         self.browser = Browser(1366, 768)
         self.addCleanup(self.browser.end)
         today = datetime.date.today()
         self.days = f"from={today - datetime.timedelta(2)}&to={today + datetime.timedelta(2)}"
 
-    def serve(self, site, *people):
-        files = [glob.glob(self.nodes.path("people", person + "-*.toml"))[0] for person in people]
-        self.nodes.run("board-" + site, [
-            self.nodes.program("vigie-board"), self.nodes.path(site, "board.toml"),
-            *(("--pages", os.environ["VIGIE_PAGES"]) if "VIGIE_PAGES" in os.environ else ()),
-            *(word for file in files for word in ("--enter", file))])
-
-        def printed():
-            links = re.findall(r"(?m)^enter (\S+) ", self.nodes.log("board-" + site))
-            return links if len(links) == len(people) else None
-        return dict(zip(people, wait_until("the board", printed, TIMEOUT)))
-
     def api(self, person):
-        return Board(self.links[person].partition("/enter/")[0]).enter(self.links[person])
+        return self.marseille.log_in(person)
 
     def open(self, person, address):
         self.browser.open("about:blank")
-        self.browser.open(self.links[person] + address)
+        self.browser.open(self.marseille.link(person) + address)
 
     def sees(self, selector):
         self.browser.wait(selector, lambda: self.browser.run("return document.querySelector(arguments[0])",
@@ -62,6 +50,7 @@ class Overview(EndToEnd):
             self.api(person).ask(path)
         return refused.exception
 
+    @pytest.mark.short
     def test_both_pages(self):
         self.open_the_wall()
         self.browser.reads("3 centres en service sur 3", TIMEOUT)
@@ -72,12 +61,12 @@ class Overview(EndToEnd):
         self.check_statistics_page()
         self.open(HEAD, "#federation")
         self.sees(FLOW)
-        kill(self.nodes.running.pop("board-marseille"))
+        self.marseille.kill()
         self.browser.reads("AFFICHAGE FIGÉ depuis", TIMEOUT)
 
     def open_the_wall(self):
         """With a password, because a login by link never locks."""
-        address = self.links[SUPPORT].partition("/enter/")[0]
+        address = self.marseille.address
         command = Board(address).ask("enrol", {"name": "support technique", "password": PASSWORD})["command"]
         self.nodes.vigie(*shlex.split(command)[1:], patience=50)
         self.nodes.catch_up()
@@ -95,7 +84,7 @@ class Overview(EndToEnd):
             self.assertEqual(self.browser.wait_for(f"fetch('/api/v1/{path}').then((r) => r.status)"), 423)
 
     def watch_an_exam(self):
-        head, reader = self.api(HEAD), self.api(READER)
+        head, reader = self.api(HEAD), self.bordeaux.log_in(READER)
         exam = self.api(HOSPITAL).ask("requests", {**FORM, "id": "watched"})["exam"]
         head.do("claim", "regulator", exam=exam)
         head.do("accept", "regulator", exam=exam, relevance="yes", protocol="CRANE-TDM v2", urgency="p1")

@@ -4,16 +4,22 @@ report typed. In the end the last centre is cut off."""
 import shlex
 import socket
 
+import pytest
+
 from federation import kill, wait_until
 from federation.board import Board, Refused
 from federation.browser import Browser
+from hospitals import messages, mllp
 from support.board.three_boards import FORM, PASSWORD, Web
-from support.old_order import framed, order
+
+pytestmark = [pytest.mark.represented_by("e2e/board_failover"), pytest.mark.waits]
 
 READER = {"name": "lecteur neuro Bordeaux", "password": PASSWORD}
 
 
 class People(Web):
+    linked = (201, 202, 301, 401, 501, 502)
+
     def window(self, person="", site="lyon"):
         browser = Browser()
         self.addCleanup(browser.end)
@@ -94,12 +100,12 @@ class People(Web):
         console.hears("attached")
 
         # His centre's node dies: he goes on through another.
-        self.nodes.running.pop("bordeaux").kill()
+        kill(self.nodes.running.pop("bordeaux"))
         reader.type("Compte rendu", " Pas de fracture.")
         reader.reads("liaison ok (", 30)
 
         # The board dies. What is on the page stays, and so does the login.
-        self.nodes.running.pop("board-bordeaux").kill()
+        kill(self.nodes.running.pop("board-bordeaux"))
         reader.reads("LIAISON PERDUE", 10)
         self.login_links["bordeaux"] = self.serve("bordeaux")
         reader.reads("liaison ok (", 60)
@@ -148,8 +154,8 @@ class People(Web):
         """Only Marseille is left."""
         head.reads("Aucun P0 sans lecteur")
         kill(self.nodes.running.pop("lyon"))
-        with socket.create_connection(("127.0.0.1", self.nodes.port("marseille", "ch-gap-ris")), 10) as mllp:
-            mllp.sendall(framed(order("CUT1", place="CH-GAP")))
+        with socket.create_connection(("127.0.0.1", self.nodes.port("marseille", "ch-gap-ris")), 10) as feed:
+            mllp.send(feed, messages.order("CUT1"))
             sites = self.nodes.toml("directory.toml")["site"]
             (phone,) = (site["phone"] for site in sites if site["name"] == "marseille")
             hospital.reads("TÉLÉPHONEZ " + phone, 60)

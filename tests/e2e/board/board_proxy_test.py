@@ -9,10 +9,11 @@ import ssl
 import subprocess
 from pathlib import Path
 
+import pytest
 import websocket
 
 from federation import wait_until
-from federation.ports import free_base
+from federation.ports import free_base, release
 from support.case import EndToEnd
 from support.certificates import generate_certificate
 from support.programs import ROOT
@@ -47,11 +48,11 @@ class Deployment(EndToEnd):
         self.nodes.edit("lyon/board.toml", (r"(?m)^listen = .*$", f'listen = "{listen}"\n{more}'))
 
     def start_board(self, event, *options):
-        self.nodes.run("board", [*self.command, "--log-format", "json", *options])
+        self.board = self.nodes.start_board(options=("--log-format", "json", *options), wait=False)
         return wait_until(event, lambda: self.logged(event))[0]
 
     def logged(self, event):
-        rows = (json.loads(line) for line in re.findall(r"(?m)^\{.*\}$", self.nodes.log("board")))
+        rows = (json.loads(line) for line in re.findall(r"(?m)^\{.*\}$", self.board.log()))
         return [row["fields"] for row in rows if row["event"] == event]
 
     def start_proxy(self, port):
@@ -76,8 +77,10 @@ class Deployment(EndToEnd):
         finally:
             connection.close()
 
+    @pytest.mark.short
     def test_a_user_works_through_a_proxy_that_terminates_tls(self):
         port = free_base(1)
+        self.addCleanup(release, port)
         origin = f"https://127.0.0.1:{port}"
         self.configure(self.listen, readme_block("toml").replace("https://garde.example.org", origin))
         self.nodes.start()
@@ -113,6 +116,7 @@ class Deployment(EndToEnd):
         self.post(direct, "login", wrong, claim)
         self.assertEqual([row["client"] for row in self.logged("login_failed")], ["127.0.0.3", "127.0.0.4"])
 
+    @pytest.mark.short
     def test_links_without_a_password_are_refused_behind_a_proxy(self):
         self.configure(self.listen, readme_block("toml"))
         ran = subprocess.run([*self.command, "--enter", self.nodes.path("client.toml")],
@@ -136,7 +140,7 @@ class Deployment(EndToEnd):
         address = f"{MISSING_ADDRESS}:{self.port}"
         self.configure(address, f'certificate = "{self.cert}"\nprivate_key = "{self.key}"')
         self.assertIn(address, self.start_board("listen_address_missing", "--address-wait", "3600")["what"])
-        self.assertEqual(self.nodes.stop("board"), 0)
+        self.assertEqual(self.nodes.stop(self.board.name), 0)
         ran = subprocess.run([*self.command, "--address-wait", "0"], capture_output=True, text=True,
                              timeout=60, check=False)
         self.assertEqual((ran.returncode, address in ran.stderr), (75, True))

@@ -8,18 +8,21 @@ import os
 import random
 import re
 import shlex
-
 import tomllib
+
+import pytest
 from selenium.webdriver import ActionChains, Keys
 
 from federation import kill
 from federation.board import Board, Refused
-from support.board.reader_screen import (COLLEAGUE, ENGINE, HEAD, HOSPITAL, READER, REGULATOR, TECHNOLOGIST,
-                                         TIMEOUT, ReaderRig)
+from support.board.reader_screen import (COLLEAGUE, ENGINE, HEAD, HOSPITAL, READER, REGULATOR, SUPPORT,
+                                         TECHNOLOGIST, TIMEOUT, ReaderRig)
 from support.board.three_boards import PASSWORD
+from support.programs import ROOT
 
 
 class ReaderScreen(ReaderRig):
+    @pytest.mark.short
     def test_an_offer_is_never_silent(self):
         page = self.use_full_browser()
         page.driver.execute_cdp_cmd("Browser.grantPermissions", {"permissions": ["notifications"]})
@@ -159,6 +162,7 @@ class ReaderScreen(ReaderRig):
         page.reads_in("read-back", "hématome extradural", "Lentille biconvexe à droite.")
         colleague.do("set_reader", mode="away")
 
+    @pytest.mark.short
     def test_two_tabs_keep_both_texts(self):
         page = self.page
         exam = self.accept(self.order("ONGLETS"))
@@ -246,7 +250,7 @@ class ReaderScreen(ReaderRig):
         page.element("body[data-person='support technique']")
         storage = page.run("return JSON.stringify([localStorage, sessionStorage])")
         self.assertNotRegex(page.driver.page_source + storage, "CONFIDENTIEL|secret")
-        self.assertEqual(self.drafts(exam, "402"), "[]")
+        self.assertEqual(self.drafts(exam, SUPPORT), "[]")
         page.run("location.hash = arguments[0]", "#exam/" + exam)
         page.reads_in("exam-page", "non visible pour votre rôle", "Déroulé")
         page.run("window.trace = true")
@@ -258,6 +262,7 @@ class ReaderScreen(ReaderRig):
         page.wait("the browser's copy to go", lambda: "unsaved" not in page.run(
             "return JSON.stringify(localStorage)"))
 
+    @pytest.mark.short
     def test_a_changed_side_is_acknowledged_and_the_read_back_is_what_is_sent(self):
         page = self.page
         exam = self.accept(self.order("CÔTÉ", side="left", allergy="Iode : choc", creatinine="310",
@@ -347,12 +352,12 @@ class ReaderScreen(ReaderRig):
         page.reads_in("opinions", "Thrombose du sinus ?", "Sinus perméable.", "lecteur neuro Bordeaux")
         page.snapshot("opinion-answered")
 
+    @pytest.mark.short
     def test_every_sample_protocol_has_its_own_normal_report(self):
-        root = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-        with open(os.path.join(root, "nodes/board/pages/reader/normal_reports.ts"), encoding="utf-8") as file:
+        with open(ROOT / "nodes/board/pages/reader/normal_reports.ts", encoding="utf-8") as file:
             known = re.findall(r"protocols: \['(.+)'\],\s+modality: '(\w+)',\s+region: '(\w+)'", file.read())
         protocols = set()
-        for path in glob.glob(os.path.join(root, "config/samples/*/directory.toml")):
+        for path in ROOT.glob("config/samples/*/directory.toml"):
             with open(path, "rb") as file:
                 protocols |= {(one["code"].rpartition(" v")[0], one["modality"], one["region"])
                               for one in tomllib.load(file).get("protocol", [])}
@@ -379,6 +384,7 @@ class ReaderScreen(ReaderRig):
         self.assertRegex(self.detail(exam)["reports"][0]["text"],
                          "(?s)Parenchyme : pas d.*péricérébraux : hématome\n.*aérés.\n\nCONCLUSION :\nHSD.$")
 
+    @pytest.mark.short
     def test_four_keys_lead_from_an_offer_to_a_signed_normal_report(self):
         page = self.page
         self.api(READER).do("set_reader", mode="free")

@@ -4,24 +4,24 @@ screen at its other end. One browser plays one person at a time; the others act 
 With VIGIE_PICTURES=DIR the screens are kept there as pictures. VIGIE_PAGES=DIR serves the compiled pages
 from there."""
 import base64
-import glob
 import itertools
 import os
 import re
 import shlex
-import socket
-import socketserver
-import threading
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
-from federation import gateway, wait_until
+import pytest
+
+from federation import gateway
 from federation.board import Board, Refused
 from federation.browser import Browser
-from hospitals import mllp
+from hospitals import messages, mllp
 from support.board.login_rig import PASSWORD
 from support.case import EndToEnd
 from support.pacs.mock_qido import MockQido, Series, Study
 from support.pacs.rig import FAST, order_message
+from support.ris import Ris
 from support.terminal import Screen
 
 HOSPITAL, TECHNOLOGIST, REGULATOR, COLLEAGUE = "501", "301", "201", "202"
@@ -48,17 +48,8 @@ class Screens(EndToEnd):
     def setUp(self):
         self.nodes = self.federation("lyon")
         self.nodes.start()
-        people = [glob.glob(self.nodes.path("people", person + "-*.toml"))[0] for person in PEOPLE]
-        pages = ("--pages", os.environ["VIGIE_PAGES"]) if os.environ.get("VIGIE_PAGES") else ()
-        self.nodes.run("board", [self.nodes.program("vigie-board"), self.nodes.path("lyon", "board.toml"),
-                                 *pages, *(word for file in people for word in ("--enter", file))])
-
-        def links():
-            found = re.findall(r"(?m)^enter (\S+) (.*)$", self.nodes.log("board"))
-            return len(found) == len(people) and found
-        self.links = {os.path.basename(file).split("-")[0]: link
-                      for link, file in wait_until("the board's links", links, SECONDS)}
-        self.boards = {}
+        self.board = self.nodes.start_board(people=PEOPLE)
+        self.logins = {}
         self.resize(1366, 768)
         self.addCleanup(self.browser.open, "about:blank")
 
@@ -68,10 +59,9 @@ class Screens(EndToEnd):
     # Other people, through the API.
 
     def api(self, person):
-        if person not in self.boards:
-            link = self.links[person]
-            self.boards[person] = Board(link[:link.index("/enter/")]).enter(link)
-        return self.boards[person]
+        if person not in self.logins:
+            self.logins[person] = self.board.log_in(person)
+        return self.logins[person]
 
     def exam(self, number):
         return self.api(REGULATOR).ask("exams/" + number)
@@ -85,14 +75,13 @@ class Screens(EndToEnd):
     def submit(self, message):
         path = self.nodes.path("order.hl7")
         with open(path, "wb") as file:
-            file.write(message)
+            file.write(messages.encoded(message))
         (row,) = self.nodes.rows("submit", "--hl7", path, "--establishment", "ch-gap")
         return row["exam"]
 
     def feed(self, message):
         """@return The newest exam."""
-        with socket.create_connection(("127.0.0.1", self.nodes.port("lyon", "ch-gap-ris"))) as connection:
-            self.assertIn(b"MSA|AA", mllp.exchange(connection, message))
+        self.assertIn(b"MSA|AA", mllp.send_to(self.nodes.port("lyon", "ch-gap-ris"), message))
         return self.api(REGULATOR).ask("search", {})["exams"][0]["exam"]
 
     def accept(self, exam, protocol="CRANE-TDM v2", urgency="p2"):
@@ -131,7 +120,7 @@ class Screens(EndToEnd):
     # The person at the browser.
 
     def become(self, person):
-        self.browser.open(self.links[person])
+        self.browser.open(self.board.link(person))
         self.reads("liaison ok")
 
     def go(self, address):
@@ -196,6 +185,7 @@ class Screens(EndToEnd):
 
     # Workflows.
 
+    @pytest.mark.short
     def test_a_request_is_a_draft_of_one_person_and_arrives_with_its_side_and_risks(self):
         self.become(HOSPITAL)
         self.press("Demander un examen")
@@ -355,8 +345,7 @@ class Screens(EndToEnd):
         self.until("the dose", lambda: self.exam(exam)["dose"] == "PDL 850 mGy.cm")
 
         self.become(REGULATOR)
-        (third,) = glob.glob(self.nodes.path("people", "203-*.toml"))
-        console = Screen(self.nodes, "regulate", person=third.removesuffix(".toml"))
+        console = Screen(self.nodes, "regulate", person=Path(self.nodes.person(203)).stem)
         self.addCleanup(console.end)
         console.sees("session ouverte")
         self.decide_on_misfits_and_a_shared_study(pacs, console)
@@ -439,11 +428,10 @@ class Screens(EndToEnd):
 
     def check_fields_without_a_place(self):
         """The regulator is at the browser, and nothing waits."""
-        exam = self.submit("\r".join((
-            "MSH|^~\\&|RIS|CH-GAP|VIGIE|GARDE|20260105220000||ORM^O01|M1|P|2.5.1|||||FRA|UNICODE UTF-8",
-            "PID|||7001^^^CH-GAP^PI||ETIENNE^Paul||19500607|M", "ORC|NW|CMD7001",
+        exam = self.submit(messages.message(
+            "ORM^O01", "PID|||7001^^^CH-GAP^PI||ETIENNE^Paul||19500607|M", "ORC|NW|CMD7001",
             "OBR|1|CMD7001||^Scanner du crâne|||||||||Chute|||||||||||CT",
-            "ZXY|1|Venir avec son tuteur")).encode())
+            "ZXY|1|Venir avec son tuteur"))
         self.press("Prendre la plus urgente")
         self.press("Autres informations")
         self.reads("Venir avec son tuteur", ".reg-taken")
@@ -517,13 +505,11 @@ class Screens(EndToEnd):
     def test_only_a_present_hazard_is_red_and_a_late_one_has_one_box(self):
         def send(control, *more):
             """The patient is fictitious."""
-            return self.feed("\r".join((
-                f"MSH|^~\\&|RIS|CH-GAP|VIGIE|GARDE|20260105220000||ORM^O01|M{next(self.ids)}|P|2.5.1"
-                "|||||FRA|UNICODE UTF-8", "PID|||7002^^^CH-GAP^PI||GIRAUD^Maud||19720607|F",
-                f"ORC|{control}|CMD7002",
+            return self.feed(messages.message(
+                "ORM^O01", "PID|||7002^^^CH-GAP^PI||GIRAUD^Maud||19720607|F", f"ORC|{control}|CMD7002",
                 "OBR|1|CMD7002||^Scanner abdominal injecté|||||||||Douleur fébrile, abcès ?|||||||||||CT",
                 "OBX|1|ST|A^Allergie au latex^L||Non", "OBX|2|ST|G^Grossesse^L||Non",
-                "OBX|3|NM|C^Créatinine^L||66|umol/L", *more, "ZXY|1|Venir avec sa fille")).encode())
+                "OBX|3|NM|C^Créatinine^L||66|umol/L", *more, "ZXY|1|Venir avec sa fille"))
 
         def check_calm(name):
             self.reads("abcès ?", "[data-region=clinical-question]")
@@ -556,6 +542,7 @@ class Screens(EndToEnd):
         self.become(TECHNOLOGIST)
         self.reads("a revu le protocole", "[data-region=review]")
 
+    @pytest.mark.short
     def test_a_critical_correction_leads_with_its_conclusion_and_its_changed_words(self):
         text = ("INDICATION :\nChute.\n\nRÉSULTATS :\n- Espaces péricérébraux : collection {0} de 9 mm.\n"
                 "- Os : pas de fracture.\n\nCONCLUSION :\nCollection sous-durale {0} aiguë.")
@@ -847,8 +834,13 @@ class Screens(EndToEnd):
         self.assertEqual((opinion["purpose"], opinion["question"]), ("recourse", "Thrombose ?"))
 
     def test_support_resends_a_report_and_a_notice_that_the_hospital_rejected(self):
-        hospital = Rejecting(self.nodes.toml("lyon", "site.toml")["feed"][0]["results"])
-        self.addCleanup(hospital.end)
+        code, first_codes = "AE", {}
+
+        def answer(message):
+            """A repeated MSH-10 gets the code of its first try."""
+            control_id = messages.field(message, "MSH", 10)
+            return messages.acknowledgement(message, first_codes.setdefault(control_id, code))
+        self.enterContext(Ris(self.nodes)).answer = answer
         self.ready("JOLY")
         exam = self.sign(READER, "Examen normal.")
         refused = self.request("KLEIN")
@@ -862,7 +854,7 @@ class Screens(EndToEnd):
         self.reads("NON REMIS", "[data-region=exam-page]")
         self.assertNotIn("JOLY", self.browser.shown())
         self.press("Retour")
-        hospital.code = "AA"
+        code = "AA"
         self.click(f"li[data-exam='{exam}'] .button.main")
         self.browser.type("Motif", "interface réparée\n")
         self.lacks(exam, ".duty-decisions")
@@ -922,30 +914,3 @@ class Screens(EndToEnd):
         self.become(HOSPITAL)
         self.reads("1006", "[data-region=in-progress] .count")
         self.reads("LEROY", "[data-region=in-progress] tbody tr:first-child")
-
-
-class Rejecting(socketserver.ThreadingTCPServer):
-    """A hospital's result listener that answers each MSH-10 with the `code` of its first try."""
-    allow_reuse_address = daemon_threads = True
-    code = "AE"
-
-    class Connection(socketserver.BaseRequestHandler):
-        def handle(self):
-            pending = b""
-            while data := self.request.recv(65536):
-                *messages, pending = (pending + data).split(b"\x1c\r")
-                for message in messages:
-                    control = message.split(b"|")[9]
-                    ack = b"\x0bMSH|^~\\&|H|H|VIGIE|VIGIE|||ACK^R01|A%s|P|2.5.1\rMSA|%s|%s\r\x1c\r"
-                    code = self.server.codes.setdefault(control, self.server.code)
-                    self.request.sendall(ack % (control, code.encode(), control))
-
-    def __init__(self, address):
-        host, port = address.removeprefix("mllp://").split(":")
-        super().__init__((host, int(port)), self.Connection)
-        self.codes = {}
-        threading.Thread(target=self.serve_forever, daemon=True).start()
-
-    def end(self):
-        self.shutdown()
-        self.server_close()

@@ -8,13 +8,19 @@ import signal
 import socket
 import threading
 import time
+from datetime import date
+
+import pytest
 
 from federation import kill, wait_until
 from federation.board import Board, Refused
 from support.board.three_boards import FORM, PASSWORD, Web
 
+pytestmark = pytest.mark.waits
+
 
 class Boards(Web):
+    @pytest.mark.short
     def test_an_exam_goes_its_way_through_five_boards(self):
         reader, event_stream = self.sit_down("bordeaux", "104")
         self.addCleanup(reader.do, "set_reader", mode="away")
@@ -44,7 +50,7 @@ class Boards(Web):
             board.ask("login", name)
         self.assertEqual(refused.exception.code, "unconfirmed")
         self.assertEqual(refused.exception.body["command"], enrolment["command"])
-        self.nodes.vigie(*shlex.split(enrolment["command"])[1:], "--until", "2030-01-01")
+        self.nodes.vigie(*shlex.split(enrolment["command"])[1:], "--until", f"{date.today().year + 3}-01-01")
         board.ask("login", name)
         self.assertEqual(board.ask("me")["roles"], ["regulator"])
         self.assertEqual(board.ask("enrol", name)["public"], enrolment["public"], "asked twice it is one key")
@@ -59,6 +65,7 @@ class Boards(Web):
         Board(self.address("lyon")).ask("login", name)
         self.assertGreater(time.monotonic() - begun, 0.5 + 1 + 2)
 
+    @pytest.mark.short
     def test_a_name_is_no_command(self):
         board = Board(self.address("lyon"))
         enrolment = board.ask("enrol", {"name": "Dr D'ALMEIDA; echo x", "password": PASSWORD})
@@ -66,6 +73,7 @@ class Boards(Web):
         self.assertEqual(words[:4], ["vigie", "key", "confirm", "Dr D'ALMEIDA; echo x"])
         self.assertEqual(words[4:], [f'public = "{enrolment["public"]}"'])
 
+    @pytest.mark.short
     def test_a_reader_without_a_socket_is_out_of_contact(self):
         reader, event_stream = self.sit_down("marseille", "108")
         event_stream.close()
@@ -88,6 +96,7 @@ class Boards(Web):
             self.at("lyon", "106").ask("reader", method="DELETE")
         self.assertEqual((refused.exception.status, reader.ask("reader")["mode"]), (409, "free"))
 
+    @pytest.mark.short
     def test_only_the_boards_own_pages_ask(self):
         host = self.address("lyon").removeprefix("http://")
         cookie = "; ".join(f"{c.name}={c.value}" for c in self.at("lyon", "201").jar)
@@ -145,7 +154,9 @@ class Boards(Web):
         return self.enterContext(socket.create_connection((host, int(port)), 60))
 
     def test_a_leaking_pool_loses_its_oldest_connections_and_locks_nobody_out(self):
-        resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
+        limits = resource.getrlimit(resource.RLIMIT_NOFILE)
+        self.addCleanup(resource.setrlimit, resource.RLIMIT_NOFILE, limits)
+        resource.setrlimit(resource.RLIMIT_NOFILE, (limits[1], limits[1]))
         head = self.at("lyon", "401")
         event_stream = head.listen("duty_head")
         self.addCleanup(event_stream.close)
@@ -192,13 +203,12 @@ class Boards(Web):
         self.assertEqual(reader.do("sign", exam=exam, text="Sans particularité.")["code"], "ok")
         self.assertIn(reader.ask("exams/" + exam)["state"], ("VALIDATED", "DELIVERED"))
 
+    @pytest.mark.short
     def test_a_draft_outlives_its_board(self):
         reader = self.at("marseille", "107")
         text = "TECHNIQUE :\n" + "é" * 100_000
         reader.ask("drafts/MRS-0018", {"text": text}, "PUT")
-        board = self.nodes.running.pop("board-marseille")
-        board.send_signal(signal.SIGKILL)
-        board.wait()
+        kill(self.nodes.running.pop("board-marseille"))
         self.login_links["marseille"] = self.serve("marseille")
         self.assertEqual(reader.ask("drafts/MRS-0018")["content"]["text"], text, "so does the login")
         again = self.at("marseille", "107")

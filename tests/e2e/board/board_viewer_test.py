@@ -1,21 +1,22 @@
 """The reader's screen beside a stand-in viewer on another origin, in Chromium."""
 import http.server
 import shlex
-import socket
 import threading
 from typing import Any
 
+import pytest
+
 from federation.board import Board
-from hospitals import mllp
+from hospitals import messages, mllp
 from support.board import reader_screen as reader
 
 OPEN, BLANK = "Ouvrir dans la visionneuse", "about:blank"
-SAME_TIME = "\r".join([
-    r"MSH|^~\&|RIS|CHGAP|VIGIE|GARDE|20261230095000||ORM^O01|V1|P|2.5.1",
-    "PID|||V1^^^IPP^PI||HEURE^Anne||19920101|F", "ORC|NW|V1",
+SAME_TIME = messages.message(
+    "ORM^O01", "PID|||V1^^^IPP^PI||HEURE^Anne||19920101|F", "ORC|NW|V1",
     "OBR||V1||^TDM du foie^L|||||||||Ictere|||||||||||CT",
     *(f"OBX|{number}|ST|{name.upper()}^{name}||Non||||||F|||20261230094500"
-      for number, name in enumerate(("Allergie", "Grossesse", "Pacemaker", "Perfusion"), 1))])
+      for number, name in enumerate(("Allergie", "Grossesse", "Pacemaker", "Perfusion"), 1)),
+    msh={7: "20261230095000"})
 
 
 class StandIn(http.server.BaseHTTPRequestHandler):
@@ -67,6 +68,7 @@ class Viewer(reader.ReaderRig):
         self.exam = self.accept(self.order(name, patient_number))
         return "2.25." + str(self.form["order"])
 
+    @pytest.mark.short
     def test_one_window_follows_the_exam_and_a_prior_closes_with_it(self) -> None:
         page, first = self.page, self.read("SUIVI", "5150")
         page.press(OPEN)
@@ -191,10 +193,7 @@ class Viewer(reader.ReaderRig):
         self.assertEqual(self.detail(self.exam)["reports"][0]["critical"], "HSA")
 
     def test_an_english_screen_has_english_labels_and_one_time(self) -> None:
-        feed = next(one for one in self.nodes.toml("lyon", "site.toml")["feed"]
-                    if "ch-gap" in one["establishments"])
-        with socket.create_connection(("127.0.0.1", self.nodes.port("lyon", feed["name"]))) as connection:
-            self.assertIn(b"|AA|", mllp.exchange(connection, SAME_TIME.encode()))
+        self.assertIn(b"|AA|", mllp.send_to(self.nodes.port("lyon", "ch-gap-ris"), SAME_TIME))
         exam, = (row["exam"] for row in self.api(reader.HEAD).ask("exams?of=open")["exams"]
                  if row["state"] == "REQUESTED")
         page = self.page

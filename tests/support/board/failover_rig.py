@@ -97,8 +97,7 @@ class Centres(Cuttable):
             self.start(*missing)
         for site in SITES:
             if "board-" + site not in self.running:
-                self.run("board-" + site, [self.program("vigie-board"), self.path(site, "board.toml"),
-                                           "--pages", self.path("pages")])
+                self.start_board(site, options=("--pages", self.path("pages")), wait=False)
         for site in SITES:
             wait_until(f"the board of {site}", lambda: self.is_ready(site) and self.is_board_ready(site),
                        TIMEOUT, every=0.2)

@@ -1,6 +1,6 @@
-"""TODO"""
+"""A reader, a regulator and a requester with unsent work in their browsers, for the failover tests."""
 import json
-import sys
+import os
 import time
 from typing import Any
 
@@ -8,7 +8,7 @@ from federation.browser import Browser
 from support.board.failover_rig import HOME, PASSWORD, READER, REGULATOR, REQUESTER, Centres, Firefox, Tab
 from support.case import EndToEnd
 
-IS_TIMED, IS_FIREFOX = "--timed" in sys.argv, "--firefox" in sys.argv
+IS_FIREFOX = bool(os.environ.get("VIGIE_FIREFOX"))
 BOARD = "board-" + HOME
 FIELDS = """return [...document.querySelectorAll(arguments[0] + ' :is(input, textarea, select)')].map(
     (one) => ['radio', 'checkbox'].includes(one.type) ? one.checked : one.value)"""
@@ -145,6 +145,7 @@ class Case(EndToEnd):
     def setUpClass(cls) -> None:
         cls.centres = Centres()
         cls.addClassCleanup(cls.centres.end)
+        cls.enterClassContext(cls.centres.authority.trusted())
         cls.centres.found()
         cls.centres.authority.make_browser_store(cls.centres.path(".pki", "nssdb"))
         cls.users = [role(cls.centres) for role in cls.roles]

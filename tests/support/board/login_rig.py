@@ -1,13 +1,11 @@
 """A federation that requires a second factor, with its boards: the rig of the token and provider tests."""
 import json
-import os
 import shlex
 from pathlib import Path
 
 from federation import wait_until
 from federation.board import Board, Refused
 from support.nodes import Nodes
-from support.programs import OPS
 
 PASSWORD = "girafe tabouret violon nuage ficelle"
 CLIENT_ID, CLIENT_SECRET = "vigie-test", "secret+with/signs&="
@@ -24,7 +22,7 @@ class Centres(Nodes):
     def address(self, site="lyon"):
         return "http://" + self.toml(site, "board.toml")["listen"]
 
-    def start_board(self, site="lyon", **oidc):
+    def start_board(self, site="lyon", people=(), **oidc):
         """Starts or restarts it. @param oidc The table [oidc], without the client's own settings."""
         name, text = "board-" + site, self.board_files[site]
         if name in self.running:
@@ -39,9 +37,7 @@ class Centres(Nodes):
                                            if value is not None)
         Path(self.path(site, "board.toml")).write_text(text, "utf-8")
         Path(self.log_file(name)).write_text("")
-        pages = os.path.join(OPS, "..", "nodes", "board", "pages")
-        self.run(name, [self.program("vigie-board"), self.path(site, "board.toml"), "--pages", pages])
-        wait_until(name, lambda: "board_started" in self.log(name), TIMEOUT, self.log_file(name))
+        return super().start_board(site, people)
 
     def confirm(self, command):
         """Runs the command that a board gave a user for the administrator."""

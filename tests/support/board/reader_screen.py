@@ -1,4 +1,4 @@
-"""TODO"""
+"""A reader's screen in Chromium, beside one node and its board."""
 import itertools
 import json
 import os
@@ -10,6 +10,7 @@ from support.board.three_boards import FORM, Web
 from support.nodes import Nodes
 
 READER, COLLEAGUE, REGULATOR, TECHNOLOGIST, HEAD, HOSPITAL = "101", "104", "201", "301", "401", "501"
+SUPPORT = "402"
 TIMEOUT = 90
 VIEWER = "https://pacs.example/view?studies={studies},{priors}"
 ENGINE = TECHNOLOGIST  # also a gateway here, to send AI results
@@ -82,6 +83,7 @@ class Window(Browser):
 
 class ReaderRig(Web):
     viewer = VIEWER
+    linked = (READER, COLLEAGUE, REGULATOR, TECHNOLOGIST, HEAD, SUPPORT, HOSPITAL)
 
     @classmethod
     def setUpClass(cls):

@@ -1,10 +1,7 @@
-"""TODO"""
-import glob
-import os
+"""Three centres with a board each, and people who log in to them by link."""
 import re
 import time
 
-from federation import wait_until
 from federation.board import Board
 from support.case import EndToEnd
 from support.nodes import Nodes
@@ -17,7 +14,7 @@ FORM = {"establishment": "ch-gap", "modality": "CT", "region": "head", "urgency"
 
 
 class Web(EndToEnd):
-    """Three centres with a board each. It has no tests: other files derive from it too."""
+    linked = ()  # the people who get a login link; by default all
 
     @classmethod
     def setUpClass(cls):
@@ -30,21 +27,8 @@ class Web(EndToEnd):
     @classmethod
     def serve(cls, site):
         """Starts the site's board. @return Its links by person."""
-        people = sorted(glob.glob(cls.nodes.path("people", "*.toml")))
-        name, before = "board-" + site, cls.printed(site)
-        cls.nodes.run(name, [cls.nodes.program("vigie-board"), cls.nodes.path(site, "board.toml"),
-                             *(word for file in people for word in ("--enter", file))])
-        wait_until("the board's links", lambda: len(cls.printed(site)) == len(before) + len(people))
-        return {os.path.basename(file).split("-")[0]: link
-                for link, file in cls.printed(site)[len(before):]}
-
-    @classmethod
-    def printed(cls, site):
-        try:
-            output = cls.nodes.log("board-" + site)
-        except FileNotFoundError:
-            return []
-        return re.findall(r"(?m)^enter (\S+) (.*)$", output)
+        board = cls.nodes.start_board(site, cls.linked or cls.nodes.people())
+        return {str(person): board.link(person) for person in board.people}
 
     def address(self, site):
         return "http://" + self.nodes.toml(site, "board.toml")["listen"]

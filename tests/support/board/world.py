@@ -1,10 +1,7 @@
 """One node and its web board, with the people around them: what the browser tests act against."""
-import glob
-import os
-import re
 import shlex
 
-from federation import kill, wait_until
+from federation import wait_until
 from federation.board import Board, Refused
 from support.nodes import Nodes
 
@@ -16,60 +13,43 @@ REGULATOR, OBSERVER, ASSISTANT = "202", "403", "404"
 
 
 class World:
-    """@param linked More people who get a login link. @param pages A folder to serve the pages from."""
+    """@param linked More people who get a login link."""
 
-    def __init__(self, linked=(), pages=""):
+    def __init__(self, linked=()):
         self.nodes = Nodes(SITE)
-        self.linked, self.pages = (REGULATOR, OBSERVER, ASSISTANT, *linked), pages
+        self.linked = (REGULATOR, OBSERVER, ASSISTANT, *linked)
         self.people = {str(one["id"]): one for one in self.nodes.toml("directory.toml")["person"]}
         self.port = int(self.nodes.toml(SITE, "board.toml")["listen"].rpartition(":")[2])
         self.links, self.logins = {}, {}
 
     def start(self):
-        rules = {"relax_any": "100 ms", "relax_overflow": "200 ms",  # any reader may have any exam
-                 "offer_timeout": "10 min", "offer_timeout_p0": "10 min", "claim_lease": "1 h"}
-        self.nodes.edit("directory.toml", *((rf'(?m)^{rule} = "[^"]*"', f'{rule} = "{value}"')
-                                            for rule, value in rules.items()))
-        self.nodes.spawn(SITE)
+        self.nodes.set_rules(relax_any="100 ms", relax_overflow="200 ms",  # any reader may have any exam
+                             offer_timeout="10 min", offer_timeout_p0="10 min", claim_lease="1 h")
         self.nodes.listen()
-        wait_until("the node and the newest rules", lambda: self.nodes.is_ready(SITE) and any(
-            row["level"] >= demo.LEVEL for row in (self.nodes.status() or {}).get("sites", [])), TIMEOUT)
+        self.nodes.start()
         self.start_board()
 
     def end(self):
         self.nodes.end()
 
     def start_board(self):
-        files = [glob.glob(self.nodes.path("people", person + "-*.toml"))[0] for person in self.linked]
-        log = self.nodes.log_file("board")
-        if os.path.exists(log):
-            os.remove(log)
-        self.nodes.run("board", [self.nodes.program("vigie-board"), self.nodes.path(SITE, "board.toml"),
-                                 *(("--pages", self.pages) if self.pages else ()),
-                                 *(word for file in files for word in ("--enter", file))])
-
-        def printed():
-            links = re.findall(r"(?m)^enter (\S+) ", self.nodes.log("board"))
-            return links if len(links) == len(files) else None
-        self.links = dict(zip(self.linked, wait_until("the board", printed, TIMEOUT)))
+        self.board = self.nodes.start_board(SITE, self.linked)
+        self.links = {person: self.board.link(person) for person in self.linked}
         self.logins = {}
 
     def kill_board(self):
-        kill(self.nodes.running.pop("board"))
-
-    def is_board_up(self):
-        return "board" in self.nodes.running
+        self.board.kill()
 
     def enrol(self, person):
         """Gives the person a password at this board."""
         account = {"name": self.people[person]["name"], "password": PASSWORD}
-        command = Board(f"http://127.0.0.1:{self.port}").ask("enrol", account)["command"]
+        command = Board(self.board.address).ask("enrol", account)["command"]
         self.nodes.vigie(*shlex.split(command)[1:], patience=50)
 
     def api(self, person):
         """The board's API as this person, with a login of its own."""
         def logged_in():
-            board = Board(f"http://127.0.0.1:{self.port}", "fr")
+            board = Board(self.board.address, "fr")
             try:
                 if person in self.links:
                     board.enter(self.links[person])

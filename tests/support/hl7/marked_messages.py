@@ -2,12 +2,13 @@
 whose markers may be missing from the screens."""
 import datetime
 import itertools
-import os
 import re
 from dataclasses import dataclass
 
-FIELDS_PAGE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "ops", "docs",
-                           "hl7-fields.md")
+from hospitals import messages
+from support.programs import OPS
+
+FIELDS_PAGE = OPS / "docs/hl7-fields.md"
 #: The number of fields of each segment, in the order of a message. ZQX and XYZ are in no standard.
 SEGMENTS = {"MSH": 25, "EVN": 7, "PID": 39, "PD1": 21, "NK1": 39, "PV1": 52, "PV2": 49, "AL1": 6, "IAM": 20,
             "GT1": 4, "IN1": 4, "ORC": 31, "TQ1": 14, "OBR": 50, "NTE": 8, "DG1": 21, "OBX": 25, "SPM": 8,
@@ -74,8 +75,7 @@ class Patient:
         self.marks = []
         order = f"MQ{number:05d}^RIS"
         self.fields = {
-            "MSH": {2: "^~\\&", 3: "RIS", 4: "CHGAP", 5: "VIGIE", 6: "GARDE", 11: "P", 12: "2.5.1",
-                    18: "UNICODE UTF-8"},
+            "MSH": {},
             "PID": {3: f"{880000 + number}^^^IPP^PI", 5: f"{self.name}^Odile", 7: "19570612", 8: "F"},
             "PV1": {2: "E"},
             "ORC": {2: order, 12: "99900001234^ROCHE^Anne", 14: "0400000101"},
@@ -105,12 +105,8 @@ class Patient:
     def message(self, kind, control=""):
         """@param kind MSH-9. @param control ORC-1 of an order message."""
         self.clock += datetime.timedelta(minutes=1)
-        own = {"MSH": {7: f"{self.clock:%Y%m%d%H%M%S}", 9: kind, 10: f"M{next(self.numbers)}"},
-               "ORC": {1: control}}
-        lines = []
-        for segment in SEGMENTS:
-            if segment in self.fields and (control or segment not in ORDER_ONLY):
-                fields = {**own.get(segment, {}), **self.fields[segment]}
-                first = 2 if segment == "MSH" else 1
-                lines.append("|".join([segment, *(fields.get(n, "") for n in range(first, max(fields) + 1))]))
-        return ("\r".join(lines) + "\r").encode()
+        own = {"MSH": {7: f"{self.clock:%Y%m%d%H%M%S}"}, "ORC": {1: control}}
+        fields = {name: own.get(name, {}) | self.fields[name] for name in SEGMENTS
+                  if name in self.fields and (control or name not in ORDER_ONLY)}
+        header = fields.pop("MSH")
+        return messages.message(kind, *map(messages.segment, fields, fields.values()), msh=header).encode()

@@ -9,7 +9,7 @@ from selenium.webdriver import ActionChains, Keys
 
 from federation import wait_until
 from support.board.world import PASSWORD, TIMEOUT
-from support.walk import probe as walk_probe
+from support.walk import probe
 
 #: The page was replaced while a script ran.
 REPLACED = (exceptions.JavascriptException, exceptions.TimeoutException)
@@ -30,7 +30,7 @@ class Tab:
         self.driver.switch_to.new_window("tab")
         self.handle = self.driver.current_window_handle
         self.driver.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument",
-                                    {"source": walk_probe.RECORD_POSTS})
+                                    {"source": probe.RECORD_POSTS})
         self.load()
 
     def front(self):
@@ -40,7 +40,7 @@ class Tab:
     def survey(self):
         def try_survey():
             try:
-                return self.browser.run(walk_probe.SURVEY, self.oracle.exam_of)
+                return self.browser.run(probe.SURVEY, self.oracle.exam_of)
             except REPLACED:
                 return None
         survey = wait_until(f"a page in {self.name}", try_survey, TIMEOUT)
