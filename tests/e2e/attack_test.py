@@ -11,14 +11,18 @@ import sys
 import threading
 import time
 
+import pytest
+
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-from support.old_order import order  # noqa: E402
+from hospitals.messages import order  # noqa: E402
+
+pytestmark = pytest.mark.long
 
 ATTACKERS = 100
 GROWTH_MAX = 32 << 20
-SERVED_S = []  # the slowest order of each flood
+SERVED_S_MAX = 5  # checked only with VIGIE_TIMED=1, which ops/check latency sets
 FEED = "ch-gap-ris"
 
 
@@ -135,7 +139,8 @@ class Attacked(demo.Case):
               f"memory +{growth / 2**20:.1f} MiB, served in {slowest * 1000:.0f} ms ", end="",
               file=sys.stderr)
         self.assertLess(growth, GROWTH_MAX)
-        SERVED_S.append(slowest)
+        if os.environ.get("VIGIE_TIMED"):
+            self.assertLess(slowest, SERVED_S_MAX)
 
     def doors(self):
         return [self.nodes.port("lyon", key) for key in ("client_listen", "peer_listen")]

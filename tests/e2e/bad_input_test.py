@@ -1,15 +1,19 @@
 #!/usr/bin/python3
 """Nodes that are started wrongly, and input that arrives in odd ways, at real processes. What each
 item of bad input is answered, and the tests of the others: ops/docs/bad-input.md."""
+import itertools
 import os
 import shutil
 import socket
 import sys
 
+import pytest
+
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-from support.old_order import framed, order  # noqa: E402
+from federation.ports import release  # noqa: E402
+from hospitals import messages, mllp  # noqa: E402
 
 
 class StartedWrongly(demo.Case):
@@ -35,6 +39,7 @@ class StartedWrongly(demo.Case):
     def elsewhere(self):
         """Replacements that give a node its own folder and ports, so that only one thing is wrong."""
         base = demo.free_base(2)
+        self.addCleanup(release, base)
         ports = [f'{key} = "127.0.0.1:{self.nodes.port("lyon", key)}"'
                  for key in ("client_listen", "peer_listen", "http_listen")]
         return [(line, line.rsplit(":", 1)[0] + f':{base + i}"') for i, line in enumerate(ports)]
@@ -56,6 +61,7 @@ class StartedWrongly(demo.Case):
         self.assertIn("lyon", said)
         self.still_serves()
 
+    @pytest.mark.short
     def test_a_folder_in_use_is_refused(self):
         code, said = self.nodes.refused(self.changed(*self.elsewhere()))
         self.assertEqual(code, 75, said)
@@ -73,6 +79,7 @@ class StartedWrongly(demo.Case):
             self.assertIn("already in use: stop", said)
         self.still_serves()
 
+    @pytest.mark.short
     def test_a_missing_or_open_key_is_named(self):
         code, said = self.nodes.refused(self.changed(('key_file = "node.key"',
                                                       'key_file = "lost.key"')))
@@ -86,16 +93,15 @@ class StartedWrongly(demo.Case):
         self.assertEqual(code, 78, said)
         self.assertIn("open.key", said)
 
+    @pytest.mark.short
     def test_frames_come_as_the_network_likes(self):
-        with socket.create_connection(("127.0.0.1", self.nodes.port("lyon", "mesa-xyz-ris"))) as mllp:
-            mllp.settimeout(10)
-            mllp.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-            mllp.sendall(framed(order("T1"), order("T2")))  # two in one
-            for byte in framed(order("T3")):  # one in many
-                mllp.sendall(bytes([byte]))
-            said = ""
-            while said.count("\x1c") < 3:
-                said += mllp.recv(65536).decode()
+        orders = [messages.order(number, msh={10: "M-" + number}) for number in ("T1", "T2", "T3")]
+        with socket.create_connection(("127.0.0.1", self.nodes.port("lyon", "ch-gap-ris")), 60) as feed:
+            feed.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            feed.sendall(mllp.framed(*orders[:2]))  # two in one
+            for byte in mllp.framed(orders[2]):  # one in many
+                feed.sendall(bytes([byte]))
+            said = b"".join(itertools.islice(mllp.received(feed), 3)).decode()
         for number in ("T1", "T2", "T3"):
             self.assertIn(f"MSA|AA|M-{number}", said)
 

@@ -7,7 +7,13 @@ import sys
 import tempfile
 import unittest
 
-BENCH = os.path.join(sys.argv[1] if len(sys.argv) > 1 else "build/release", "bin", "vigie-bench")
+import pytest
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import demo  # noqa: E402
+
+pytestmark = pytest.mark.long
 
 
 class Bench(unittest.TestCase):
@@ -15,10 +21,11 @@ class Bench(unittest.TestCase):
         folder = tempfile.TemporaryDirectory(dir="/var/tmp")
         self.addCleanup(folder.cleanup)
         self.folder = folder.name
+        self.program = os.path.join(demo.bin_dir(), "vigie-bench")
 
     def bench(self, *words):
-        run = subprocess.run([BENCH, *words, "--dir", self.folder, "--json"], capture_output=True, text=True,
-                             timeout=100)
+        run = subprocess.run([self.program, *words, "--dir", self.folder, "--json"], capture_output=True,
+                             text=True, timeout=100)
         self.assertEqual(run.returncode, 0, run.stderr)
         return json.loads(run.stdout)
 
@@ -40,7 +47,7 @@ class Bench(unittest.TestCase):
 
     def test_a_missing_history_folder_is_named(self):
         missing = os.path.join(self.folder, "missing")
-        run = subprocess.run([BENCH, "dispatch", "--history", missing], capture_output=True, text=True)
+        run = subprocess.run([self.program, "dispatch", "--history", missing], capture_output=True, text=True)
         self.assertEqual(run.returncode, 64)
         self.assertIn(missing, run.stderr)
 
@@ -56,7 +63,7 @@ class Bench(unittest.TestCase):
         self.assertGreater(said["commit_ms"]["p50"], 0)
         traced = os.path.join(self.folder, "trace")
         subprocess.run(["strace", "-f", "-e", "trace=openat,pwrite64", "-o", traced,
-                        BENCH, "floor", "--seconds", "0.1", "--dir", self.folder],
+                        self.program, "floor", "--seconds", "0.1", "--dir", self.folder],
                        check=True, stdout=subprocess.DEVNULL, timeout=60)
         with open(traced, encoding="utf-8") as file:
             calls = file.read().splitlines()
@@ -73,4 +80,4 @@ class Bench(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main(argv=[sys.argv[0], *sys.argv[2:]])
+    demo.main()

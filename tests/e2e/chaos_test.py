@@ -11,18 +11,22 @@ import tempfile
 import time
 import unittest
 
+import pytest
+
 sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import demo  # noqa: E402
+
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 CHAOS = os.path.join(ROOT, "ops", "check.d", "chaos")
 KINDS = ("isolate_leader", "one_way", "kill_leader", "stop_leader", "stop_client", "sync_error", "full_disk")
-BIN = ""
 
 
 class Chaos(unittest.TestCase):
     def setUp(self):
         self.place = tempfile.TemporaryDirectory(dir="/var/tmp")
         self.addCleanup(self.place.cleanup)
-        self.environment = {**os.environ, "VIGIE_BIN": BIN, "VIGIE_TMP": self.place.name}
+        self.environment = {**os.environ, "VIGIE_BIN": demo.bin_dir(), "VIGIE_TMP": self.place.name}
 
     def start(self, *words):
         return subprocess.Popen([CHAOS, *words], env=self.environment, stdout=subprocess.PIPE,
@@ -38,9 +42,16 @@ class Chaos(unittest.TestCase):
         self.assertEqual(left, "")
 
     def test_nothing_is_lost_or_given_to_two_under_faults(self):
+        self.check_run(KINDS, "--minutes", "0.5", "--rate", "10")
+
+    @pytest.mark.short
+    def test_nothing_is_lost_when_the_leader_is_killed_and_a_disk_fails(self):
+        """However short a run is, it injects each requested fault once."""
+        self.check_run(("kill_leader", "sync_error"), "--minutes", "0.01", "--rate", "3")
+
+    def check_run(self, kinds, *words):
         seed = os.environ.get("VIGIE_RUN_SEED", "1")
-        run = self.start("--minutes", "0.5", "--seed", seed, "--rate", "10", "--only", ",".join(KINDS),
-                         "--json")
+        run = self.start(*words, "--seed", seed, "--only", ",".join(kinds), "--json")
         said, told = run.communicate(timeout=420)
         print(told, file=sys.stderr)
         self.assertEqual(run.returncode, 0, said + told)
@@ -50,9 +61,9 @@ class Chaos(unittest.TestCase):
         self.assertTrue(result["verify"]["digests_equal"])
         self.assertGreater(result["completed"], 0)
         self.assert_nothing_left(run)
-        impossible = {kind: why for kind, why in result["left_out"].items() if kind in KINDS}
+        impossible = {kind: why for kind, why in result["left_out"].items() if kind in kinds}
         happened = {kind for kind, row in result["faults"].items() if row["count"]}
-        self.assertEqual(happened, set(KINDS) - set(impossible))
+        self.assertEqual(happened, set(kinds) - set(impossible))
         for kind, why in impossible.items():
             with self.subTest(kind):
                 self.skipTest(f"the fault {kind} was not injected: {why}")
@@ -70,5 +81,4 @@ class Chaos(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    BIN = os.path.join(os.path.abspath(sys.argv.pop(1)), "bin")
-    unittest.main(verbosity=2)
+    demo.main()

@@ -4,12 +4,16 @@ mistyped is told and does nothing; who sits at a desk keeps it; what is asked re
 import json
 import os
 import sys
-from unittest import mock
+
+import pytest
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
+from hospitals import messages  # noqa: E402
 from support.terminal import Screen  # noqa: E402
+
+pytestmark = pytest.mark.waits
 
 
 class Desks(demo.Case):
@@ -59,6 +63,7 @@ class Desks(demo.Case):
         self.nodes.vigie("acquire", "--auto", "--count", "1", "--acquire-seconds", "0")
         return exam
 
+    @pytest.mark.short
     # domain R9
     def test_1_a_question_reaches_the_hospital_and_its_answer_the_regulator(self):
         hospital = self.open("hospital", "--person", "501")
@@ -119,12 +124,10 @@ class Desks(demo.Case):
         regulator = self.open("regulate")
         file = self.nodes.path("long.hl7")
         with open(file, "w", encoding="utf-8", newline="") as out:
-            out.write("\r".join([
-                r"MSH|^~\&|RIS|CHGAP|VIGIE|GARDE|||ORM^O01|L1|P|2.5.1||||||UNICODE UTF-8",
-                "PID|1||900^^^X^PI||DUPONT^Zoé^^^^^L", "ORC|NW|L1",
-                "OBR|1|L1||TDM^TDM crâne^L|||||||||AVC ?" + "|" * 11 + "CT",
+            out.write(messages.order(
+                "L1",
                 "OBX|1|ED|11488-4^Courrier^LN||^application^PDF^Base64^JVBERi0xLjQ=||||||F",
-                "OBX|2|TX|11322-5^Antécédents^LN||" + "HTA, diabète. " * 1500 + "||||||F", ""]))
+                "OBX|2|TX|11322-5^Antécédents^LN||" + "HTA, diabète. " * 1500 + "||||||F", obr={13: "AVC ?"}))
         exam = self.nodes.rows("submit", "--hl7", file)[0]["exam"]
         context = regulator.hears("request", exam=exam)["context"]
         self.assertEqual([item["code"] for item in context[:3]], ["cut", "document", "question"])
@@ -301,7 +304,8 @@ class Desks(demo.Case):
 
     def test_4_why_nobody_reads_it_is_told(self):
         exam = self.ready("D4")
-        self.assertRegex(self.look("why", exam), rf"{exam} has been waiting since .*no reader has a session open")
+        self.assertRegex(self.look("why", exam),
+                         rf"{exam} has been waiting since .*no reader has a session open")
         reader = self.open("read", "--person", "103")
         reader.hears("offered", exam=exam)
         reader.type("decliner competence")
@@ -312,6 +316,7 @@ class Desks(demo.Case):
         reader.type("pause")
         reader.hears("mode", mode="en pause")
 
+    @pytest.mark.short
     # domain R10
     def test_5_support_sees_no_clinical_text(self):
         exam = self.submit("D5", "--procedure", "TDM secret")
@@ -341,8 +346,7 @@ class Desks(demo.Case):
         """Somebody's desk in a terminal."""
         file = next(name for name in os.listdir(self.nodes.path("people"))
                     if name.startswith(person + "-"))
-        with mock.patch.object(typing_test, "PERSON", file.removesuffix(".toml")):
-            screen = Screen(self.nodes, verb)
+        screen = Screen(self.nodes, verb, person=file.removesuffix(".toml"))
         self.addCleanup(screen.end)
         self.addCleanup(demo.stop, screen.process)  # unlike a kill, this closes its session
         screen.sees("session ouverte")

@@ -10,16 +10,16 @@ import sys
 import threading
 from pathlib import Path
 
+import pytest
+
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
+from hospitals import messages, mllp  # noqa: E402
+
+pytestmark = pytest.mark.waits
 
 SAMPLES = Path(__file__).resolve().parents[2] / "config" / "samples"
-ORDER = "\r".join([
-    r"MSH|^~\&|RIS|CH|VIGIE|GARDE|20261122180000||ORM^O01|M1|P|2.5",
-    "PID|1||4711^^^CH^PI||MARTIN^ANNE||19510423|F",
-    "ORC|NW|N1^CH",
-    "OBR|1|N1^CH||ACQK001^Scanner du crane^CCAM" + "|" * 20 + "CT", ""])
 AGREEMENT = """
 [[agreement]]
 name = "irm de nuit"
@@ -67,6 +67,7 @@ class Directory(demo.Case):
             self.nodes.vigie("directory", "check", file)
             self.assertEqual(self.nodes.vigie("directory", "diff", file), "no difference\n")
 
+    @pytest.mark.short
     def test_1_no_secret_is_shown(self):
         shown = self.shown()
         folder = self.nodes.path("keys")
@@ -76,6 +77,7 @@ class Directory(demo.Case):
             self.assertIn(said["public"], shown, name)
             self.assertNotIn(said["secret"], shown, name)
 
+    @pytest.mark.short
     # domain F14
     def test_2_a_rule_and_an_agreement_are_changed(self):
         before, version = self.shown(), self.version()
@@ -277,12 +279,11 @@ class NationalDirectory(demo.Case):
         nodes.start()
         path = Path(nodes.path("national.toml"))
         path.write_text(Path(nodes.path("directory.toml")).read_text("utf-8") + self.national(), "utf-8")
-        (done,) = nodes.rows("directory", "apply", str(path))
+        (done,) = nodes.rows("directory", "apply", str(path), patience=240)
         self.assertEqual((done["applied"], len(done["added"])), (True, 21000))
         nodes.catch_up()
         with socket.create_connection(("127.1.3.250", port), 30) as hospital:
-            hospital.sendall(b"\x0b" + ORDER.encode() + b"\x1c\r")
-            self.assertIn(b"MSA|AA|", hospital.recv(65536))
+            self.assertIn(b"MSA|AA|", mllp.exchange(hospital, messages.order("N1", msh={4: "CH"})))
 
         line = nodes.vigie("key", "new", nodes.path("new.key"), config=None).splitlines()[0]
         (key,) = nodes.rows("key", "confirm", "18999", line)

@@ -4,6 +4,8 @@ import json
 import os
 import sys
 
+import pytest
+
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
@@ -30,6 +32,7 @@ class Duty(demo.Case):
         rows = json.loads(self.nodes.vigie("exams", order, "--json"))["exams"]
         return rows[0]["exam"]
 
+    @pytest.mark.short
     # domain R3
     def test_the_duty_is_one_persons_and_passes_with_what_is_open(self):
         self.assertIn("nobody has the duty", self.nodes.vigie("status"))
@@ -50,6 +53,7 @@ class Duty(demo.Case):
         self.knows("deputy", "chef de garde")
         self.assertIn("deputy chef de garde", self.nodes.vigie("status"))
 
+    @pytest.mark.short
     # domain R4
     def test_a_site_lead_steers_his_own_centre(self):
         self.nodes.vigie("lead", "--say", "centre bordeaux 1 degrade inondation")
@@ -59,6 +63,7 @@ class Duty(demo.Case):
         self.nodes.vigie("lead", "--say", "centre bordeaux 0 normal séché")
         demo.wait_until("it to be known", lambda: "degraded" not in self.nodes.vigie("status"))
 
+    @pytest.mark.short
     # domain A1, A2
     def test_an_engines_finding_raises_an_exam_and_is_kept(self):
         exam = self.ready("D2")

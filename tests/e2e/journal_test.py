@@ -10,17 +10,14 @@ import subprocess
 import sys
 import threading
 
+import pytest
+
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
+from hospitals import messages, mllp  # noqa: E402
 
-
-def message(number, kind):
-    return "\r".join([
-        rf"MSH|^~\&|RIS|XYZ_RADIOLOGY|VIGIE|GARDE|20260101||ORM^O01|{kind}{number}|P|2.5.1||||||"
-        "UNICODE UTF-8",
-        "PID|1||123^^^X^PI||DUPONT^Zoé^^^^^L", "PV1|1|E", f"ORC|{kind}|{number}",
-        f"OBR|1|{number}||TDM^TDM crâne^L" + "|" * 20 + "CT", ""])
+pytestmark = pytest.mark.represented_by("e2e/released")
 
 
 class Journal(demo.Case):
@@ -32,16 +29,12 @@ class Journal(demo.Case):
 
     def close_exams(self, name, count):
         """Ordered and cancelled: over a second later."""
-        port = self.nodes.port("lyon", "mesa-xyz-ris")
-        with socket.create_connection(("127.0.0.1", port)) as mllp:
-            mllp.settimeout(10)
+        port = self.nodes.port("lyon", "ch-gap-ris")
+        with socket.create_connection(("127.0.0.1", port), 60) as feed:
             for kind in ("NW", "CA"):
                 for i in range(count):
-                    mllp.sendall(b"\x0b" + message(f"{name}{i}", kind).encode() + b"\x1c\x0d")
-                    answer = b""
-                    while not answer.endswith(b"\x1c\x0d"):
-                        answer += mllp.recv(65536)
-                    self.assertIn(b"MSA|AA|", answer)
+                    order = messages.order(f"{name}{i}", control=kind, pid={3: "123^^^CHGAP^PI"})
+                    self.assertIn(b"MSA|AA|", mllp.exchange(feed, order))
 
     def verify(self, folder, code):
         ran = subprocess.run([os.path.join(demo.bin_dir(), "vigie"), "journal", "verify", "--json", folder],

@@ -7,9 +7,14 @@ import pathlib
 import sys
 import unittest.mock
 
+import pytest
+
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
+from hospitals import messages  # noqa: E402
+
+pytestmark = pytest.mark.represented_by("e2e/in_service")
 
 GONE = "marseille: out of service: unreachable"
 
@@ -117,8 +122,7 @@ class LongLists(demo.Case):
         nodes.start()
         orders = pathlib.Path(nodes.path("orders.hl7"))
         orders.write_text("".join(
-            f"MSH|^~\\&|RIS|CHGAP|||20260314210000||ORM^O01|M{n}|P|2.5.1\n"
-            f"PID|||{n}^^^CHGAP^PI||ESSAI^Luc\nORC|NW|W{n}|||||^^^^^R\nOBR||W{n}||TDMX^Scanner^L\n"
+            messages.order(f"W{n}", procedure="Scanner", pid={7: "", 8: ""}, orc={7: "^^^^^R"})
             for n in range(1002)), "utf-8")
         nodes.vigie("submit", "--hl7", str(orders), "-e", "ch-gap")
         stroke = nodes.rows("submit", "-e", "mesa-xyz", "-o", "AVC1", "--urgency", "p1")[0]["exam"]

@@ -6,6 +6,8 @@ import re
 import sys
 import urllib.request
 
+import pytest
+
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
@@ -85,6 +87,7 @@ class Measures(demo.Case):
                                                centre=centre["centre"]),
                                    centre["busy_seconds"], delta=1)
 
+    @pytest.mark.short
     # domain Q4, F9, F12, F7, Q2, Q3, O18
     def test_a_node_counts_what_its_log_tells_again(self):
         self.begin("lyon")

@@ -6,6 +6,8 @@ import re
 import sys
 import threading
 
+import pytest
+
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
@@ -54,6 +56,7 @@ class Members(demo.Case):
             return len(rows) == len(names) and len(seen) == 1
         demo.wait_until("equal digests", same)
 
+    @pytest.mark.short
     # domain N6
     def test_two_come_and_one_goes_and_nothing_is_lost(self):
         nodes = self.federation("lyon", "bordeaux", "marseille")

@@ -11,10 +11,14 @@ import sys
 import urllib.error
 import urllib.request
 
+import pytest
+
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 from federation.ports import free_base  # noqa: E402
+
+pytestmark = pytest.mark.waits
 
 
 class Rejoin(demo.Case):
@@ -34,6 +38,7 @@ class Rejoin(demo.Case):
             (row for row in [self.row(site)] if row["mode"] == "QUARANTINED" and row["quarantine"]), None))
         self.assertIn(row["quarantine"], ("itself", "forgot", "duplicate"))  # who never heard the first life
 
+    @pytest.mark.short
     def test_a_folder_rolled_back_is_quarantined_and_rejoins(self):
         nodes = self.nodes
         nodes.stop("bordeaux")

@@ -8,11 +8,14 @@ import os
 import sys
 import zoneinfo
 
+import pytest
+
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 
-os.environ["TZ"] = "America/Cayenne"  # the consoles must use the centres' zone instead
+pytestmark = pytest.mark.waits
+
 PARIS = zoneinfo.ZoneInfo("Europe/Paris")
 HOUR = datetime.timedelta(hours=1)
 
@@ -26,6 +29,7 @@ class RosterCase(demo.Case):
     def start_federation(cls, add_cleanup):
         cls.nodes = demo.Nodes("lyon", "bordeaux", "marseille")
         add_cleanup(cls.nodes.end)
+        cls.nodes.variables["TZ"] = "America/Cayenne"  # the consoles must use the centres' zone instead
         cls.nodes.listen()
         cls.publish()
         cls.nodes.start()
@@ -174,6 +178,7 @@ class Roles(RosterCase):
     def setUpClass(cls):
         cls.start_federation(cls.addClassCleanup)
 
+    @pytest.mark.short
     # domain O21
     def test_3_a_shift_is_swapped_moved_and_struck(self):
         head = self.desk(self.nodes, "duty")

@@ -4,6 +4,8 @@ import json
 import os
 import sys
 
+import pytest
+
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
@@ -21,6 +23,7 @@ class Steering(demo.Case):
         self.nodes.vigie("regulate", "--auto", "--count", "1", "--think-seconds", "0")
         self.nodes.vigie("acquire", "--auto", "--count", "1", "--acquire-seconds", "0")
 
+    @pytest.mark.short
     def test_the_duty_head_takes_over_and_the_reader_is_told(self):
         reader = self.desk(self.nodes, "read")
         reader.hears("attached")
@@ -36,6 +39,7 @@ class Steering(demo.Case):
         reader.type("signer rien de neuf")
         reader.hears("signed", exam=exam, code="ok")  # a finished report is not thrown aside
 
+    @pytest.mark.short
     def test_a_critical_result_is_a_task_until_somebody_has_told_it(self):
         reader = self.desk(self.nodes, "read")
         reader.hears("attached")

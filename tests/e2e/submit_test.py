@@ -4,14 +4,22 @@ the same message."""
 import ctypes
 import os
 import re
-import socket
 import sys
 from pathlib import Path
+
+import pytest
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-from support.old_order import framed, order  # noqa: E402
+from hospitals import messages  # noqa: E402
+from hospitals.mllp import framed, send_to  # noqa: E402
+
+
+def order(number, control="M-", place="XYZ_RADIOLOGY", kind="NW", end="\r"):
+    """The same arguments give the same message, so that a case can repeat one."""
+    return messages.order(number, control=kind, msh={4: place, 7: "20260101", 10: control + number},
+                          pid={3: "123^^^X^PI"}).replace("\r", end)
 
 
 class Submit(demo.Case):
@@ -27,16 +35,14 @@ class Submit(demo.Case):
             out.write(content if isinstance(content, bytes) else content.encode())
         return self.nodes.rows("submit", "--hl7", file, *flags, code=code)
 
+    @pytest.mark.short
     def test_a_door_makes_the_same_exam_of_the_same_message(self):
         message = order("A1")
         (row,) = self.submit(message)
         self.assertEqual((row["ack"], row["code"], row["duplicate"]), ("replicated", "ok", False))
         self.assertEqual((row["message"], row["order"]), ("M-A1", "A1"))
         self.assertGreater(row["index"], 0)
-        with socket.create_connection(("127.0.0.1", self.nodes.port("lyon", "mesa-xyz-ris"))) as mllp:
-            mllp.settimeout(10)
-            mllp.sendall(framed(message))
-            answer = mllp.recv(65536).decode()
+        answer = send_to(self.nodes.port("lyon", "mesa-xyz-ris"), message).decode()
         self.assertIn("MSA|AA|M-A1", answer)
         self.assertIn(row["exam"], answer)
 
@@ -62,6 +68,7 @@ class Submit(demo.Case):
         rows = self.submit(framed(order("B6"), order("B7")))
         self.assertEqual([r["order"] for r in rows], ["B6", "B7"])
 
+    @pytest.mark.short
     def test_another_version_of_an_order_erases_no_allergy_and_an_older_one_no_side(self):
         def version(day, side, more=""):
             return order("V1", control=day).replace("20260101", day).replace(

@@ -5,19 +5,27 @@ import struct
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
+
 from alone_centre import OTHER_HOSPITAL, OVERSEAS, REGULATOR, AloneCentre, Ward, stroke, with_side
 from federation import ASSISTANT, AUDITOR, Trouble, wait_until
 from federation.cut import TIMEOUT, wait_for_state
 from support.case import EndToEnd
 from support.programs import bin_dir
 
+pytestmark = pytest.mark.waits
+
 
 class WorkingAlone(EndToEnd):
     def setUp(self):
         nodes = self.nodes = AloneCentre(tempfile.mkdtemp(prefix="vigie-e2e-"), bin_dir(), ("lyon", OVERSEAS))
-        self.addCleanup(shutil.rmtree, nodes.folder)
-        self.addCleanup(nodes.end)
+        self.addCleanup(self.end)
         nodes.found(seconds=2)
+
+    def end(self):
+        """If a journal does not replay, the folder is kept as evidence."""
+        self.nodes.end()
+        shutil.rmtree(self.nodes.folder)
 
     def phone(self, patient):
         self.nodes.vigie("submit", "-e", OTHER_HOSPITAL, "--phoned", "--modality", "CT", "--procedure", "AVC",
@@ -55,6 +63,7 @@ class WorkingAlone(EndToEnd):
                          [["phoned_before"], ["phoned_before"], []])
         nodes.check_agreement()
 
+    @pytest.mark.short
     def test_strokes_are_delivered_during_a_cut_and_reach_the_shared_room(self):
         nodes = self.nodes
         nodes.automatic_reader(nodes.readers[0])

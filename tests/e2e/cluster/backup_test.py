@@ -3,15 +3,18 @@ after the loss of a majority its survivor, and who is lost comes back only with 
 import os
 import re
 import shutil
-import socket
 import subprocess
 import time
 from pathlib import Path
 
+import pytest
+
 from federation import kill, wait_until
+from hospitals import messages, mllp
 from support.case import EndToEnd
-from support.pacs.rig import order_message
 from support.programs import ROOT
+
+pytestmark = [pytest.mark.waits, pytest.mark.represented_by("e2e/erasure")]
 
 RELEASED = ROOT / "tests/released/backup-cd5ae5e"
 
@@ -107,10 +110,9 @@ class Backup(Case):
 
     def test_an_announced_ultrasound_is_backed_up_and_restored(self):
         nodes, key = self.nodes, self.nodes.path("safe.key")
-        status = order_message("US1", "A1", "P1", status="IP", modality="US", procedure="^Echographie")
-        with socket.create_connection(("127.0.0.1", nodes.port("lyon", "ch-gap-ris")), 30) as feed:
-            feed.sendall(b"\v" + status + b"\x1c\r")
-            self.assertIn(b"MSA|AA|", feed.recv(65536))
+        status = messages.order("US1", control="SC", orc={5: "IP"},
+                                obr={4: "^Echographie", 18: "A1", 24: "US"})
+        self.assertIn(b"MSA|AA|", mllp.send_to(nodes.port("lyon", "ch-gap-ris"), status))
         nodes.stop("lyon")
         nodes.vigie("key", "new", key, config=None)
         nodes.vigie("journal", "verify", self.data("lyon"), config=None)
@@ -209,16 +211,11 @@ class Backup(Case):
 class ReleasedBackup(Case):
     def order(self, number):
         """Over MLLP, since the sample's client keys are not kept. @return The exam's number."""
-        message = (f"\x0bMSH|^~\\&|RIS|CHGAP|VIGIE|GARDE|||ORM^O01|M{number}|P|2.5.1\r"
-                   f"PID|||{number}^^^IPP^PI||ESSAI^Anne||19580315|F\rORC|NW|{number}^RIS\r"
-                   f"OBR|1|{number}^RIS||ACQK001^TDM CRANE^CCAM\r\x1c\r").encode()
-        address = ("127.0.0.1", self.nodes.port("lyon", "ch-gap-ris"))
+        message, port = messages.order(number), self.nodes.port("lyon", "ch-gap-ris")
 
         def acknowledged():
             try:
-                with socket.create_connection(address, 20) as link:
-                    link.sendall(message)
-                    return re.search(rb"exam=(LYS-\w+) ", link.recv(4096))
+                return re.search(rb"exam=(LYS-\w+) ", mllp.send_to(port, message, 20))
             except OSError:
                 return None
         return wait_until(f"order {number} to be acknowledged", acknowledged)[1].decode()

@@ -3,8 +3,12 @@ full size, also with a released SDK, and limits delay and memory."""
 import tempfile
 import unittest
 
+import pytest
+
 from evening import PERSON_OF_MODE, Evening, every_fault
 from support.programs import bin_dir
+
+pytestmark = pytest.mark.represented_by("actors/core/budget")
 
 TIMEOUT = 180  # seconds; only a hang reaches it
 PAUSE = 0.25

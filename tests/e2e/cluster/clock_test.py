@@ -1,6 +1,5 @@
 """Real nodes whose clocks are wrong. The chaos rig's shim changes what each process reads."""
 import json
-import os
 import re
 import time
 import uuid
@@ -8,9 +7,13 @@ from datetime import datetime
 from pathlib import Path
 from unittest import mock
 
+import pytest
+
 from chaos import shim
 from federation import ASSISTANT, wait_until
 from support.case import EndToEnd
+
+pytestmark = pytest.mark.represented_by("actors/host")
 
 DAY = 86400
 
@@ -34,7 +37,8 @@ class Clock(EndToEnd):
         boot = Path(self.nodes.path("boot_id"))
         boot.write_text(str(uuid.uuid4()), "utf-8")
         for site in self.nodes.sites:
-            with mock.patch.dict(os.environ, self.levers[site].environment(), VIGIE_CHAOS_BOOT_ID=str(boot)):
+            with mock.patch.dict(self.nodes.variables, self.levers[site].environment(),
+                                 VIGIE_CHAOS_BOOT_ID=str(boot)):
                 self.nodes.spawn(site)
         wait_until("service", lambda: all(map(self.nodes.is_ready, self.nodes.sites)))
         wait_until("level 10", lambda: self.nodes.status()["sites"][0]["level"] >= 10)

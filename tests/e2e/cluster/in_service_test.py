@@ -5,9 +5,13 @@ import os
 import pathlib
 import shutil
 
+import pytest
+
 from federation import wait_until
 from federation.wide_area import HOST, WideArea
 from support.case import EndToEnd
+
+pytestmark = pytest.mark.waits
 
 SITES = ("lyon", "bordeaux", "marseille")
 
@@ -45,6 +49,7 @@ class InService(EndToEnd):
                 return False
         wait_until(f"all to agree that {out or 'no centre'} is out of service", agree, 60, every=0.2)
 
+    @pytest.mark.short
     def test_a_broken_link_is_a_warning_and_a_blocked_peer_port_is_an_outage(self) -> None:
         nodes = self.nodes
         leader = nodes.status()["sites"][0]["leader"]

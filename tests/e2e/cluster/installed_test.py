@@ -8,6 +8,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import pytest
 from selenium.webdriver import ActionChains
 
 from federation import wait_until
@@ -17,6 +18,7 @@ from federation.ports import free_base
 from support.programs import OPS, bin_dir
 
 LINK = re.compile(r"\]\((?!\w+:)([^)\s#]+)")
+CODE_BLOCK = re.compile(r"(?ms)^```.*?^```")  # a C++ lambda looks like a link
 INSTALLED_PATH = re.compile(r"/usr/(share/(?!doc/(?:vigie-dev|python3-vigie))[\w./*-]*[\w*])")
 TREE_PATH = re.compile(r"(?<![\w/.-])((?:actors|config|messages|nodes|ops|storage|tests)/[\w./*-]*[\w*])")
 #: Commands of the source tree, which an operator's page may mention.
@@ -37,11 +39,14 @@ class Installed(unittest.TestCase):
     def run_vigie(self, *words):
         return subprocess.run([self.vigie, *words], capture_output=True, text=True, check=True).stdout
 
+    @pytest.mark.short
     def test_every_link_leads_to_an_installed_file(self):
-        links = [(page, link) for page, text in self.pages.items() for link in LINK.findall(text)]
+        links = [(page, link) for page, text in self.pages.items()
+                 for link in LINK.findall(CODE_BLOCK.sub("", text))]
         self.assertGreater(len(links), 100)
         self.assertEqual([(page.name, link) for page, link in links if not (page.parent / link).exists()], [])
 
+    @pytest.mark.short
     def test_every_path_that_an_operator_is_given_is_installed(self):
         wanted = {(page.name, self.prefix, path) for page, text in self.pages.items()
                   for path in INSTALLED_PATH.findall(text)}
@@ -116,6 +121,7 @@ class Installed(unittest.TestCase):
         running = subprocess.run(["pgrep", "-af", scratch], capture_output=True, text=True, check=False)
         self.assertEqual(running.stdout, "")
 
+    @pytest.mark.short
     def test_the_demo_delivers_a_report_that_was_read_at_another_centre(self):
         process, scratch = self.start_demo("--json")
         result = json.loads(process.communicate()[0])

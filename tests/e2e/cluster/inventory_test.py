@@ -11,6 +11,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
+import pytest
 import tomllib
 
 from installer import channel, inventory, machine, monitoring, saved_settings, settings
@@ -49,12 +50,14 @@ class Inventory(unittest.TestCase):
                 self.assertIn(message, result.stderr)
                 self.assertEqual(list(self.folder.iterdir()), [self.file])
 
+    @pytest.mark.short
     def test_a_file_from_windows_gives_each_centre_its_own_expiring_token(self):
         text = SAMPLE.replace("\n", "\r\n").replace("Claire", r'Éloïse \"Lise\"')
         result = self.install(text.replace("10.8.0.3", "2001:db8::3"), "utf-8-sig")
         self.assertIn("expired without lyon, bordeaux, marseille", result.stdout)
         self.assertEqual(len(set(re.findall(r"vigie join \S+ (\S+)", result.stdout))), 3)
 
+    @pytest.mark.short
     def test_each_board_lists_the_others(self):
         self.file.write_text(SAMPLE.replace("org:7403", "ORG:443/"), "utf-8")
         sample = inventory.load(self.file)
@@ -65,7 +68,7 @@ class Inventory(unittest.TestCase):
             self.assertEqual(tomllib.loads(text)["other_boards"], dict(list(urls.items())[first:]))
 
     def test_two_centres_with_posts_get_a_monitored_gateway_by_default(self):
-        monitoring.SAMPLES = Path(OPS, "alerts")
+        self.enterContext(mock.patch.object(monitoring, "SAMPLES", Path(OPS, "alerts")))
         witness_first = SAMPLE.replace("gateways =", "#").replace("posts = 4", "posts = 0")
         for text, sites in ((SAMPLE, ["lyon", "marseille"]), (witness_first, ["bordeaux", "marseille"]),
                             (SAMPLE.partition("\n[[pacs]]")[0], [])):
@@ -79,6 +82,7 @@ class Inventory(unittest.TestCase):
             subprocess.run(["promtool", "check", "config", "--syntax-only", self.file],
                            stdout=subprocess.DEVNULL, check=True)
 
+    @pytest.mark.short
     def test_only_a_generated_gateway_is_stopped(self):
         file, key = self.folder / "pacs.toml", self.folder / "key"
         for text, stops in (("a = 1\n", False), (with_generated_part("", "a = 1\n"), True)):
@@ -89,6 +93,7 @@ class Inventory(unittest.TestCase):
                 machine.Machine().start_gateway("")
             self.assertEqual((stop.called, key.exists()), (stops, not stops))
 
+    @pytest.mark.short
     def test_a_run_stops_once_a_later_one_has_taken_over(self):
         centre, request = mock.Mock(), {"call": "retire", "arguments": []}
         with mock.patch.object(machine, "LOCK", self.folder / "lock"):
@@ -99,6 +104,7 @@ class Inventory(unittest.TestCase):
             self.assertRaisesRegex(Failure, "taken over", machine.answer, centre, request)
         centre.retire.assert_called_once()
 
+    @pytest.mark.short
     def test_saved_settings_have_the_feeds_secrets_but_no_machine_key(self):
         site = 'key_file = "node.key"\n[[feed]]\nserver_key = "gap/tls.key"\nclient_ca = "../other"\n'
         saved = {"etc/vigie/site.toml": site, "etc/vigie/gap/tls.key": "a",
@@ -116,6 +122,7 @@ class Inventory(unittest.TestCase):
         self.assertEqual({str(path.relative_to(new)): path.read_text("utf-8")
                           for path in new.rglob("*") if path.is_file()}, saved)
 
+    @pytest.mark.short
     def test_a_machine_does_not_restart_a_node_that_the_quorum_needs(self):
         metrics = {"in_service": [1], "site_in_service": [1, 1, 0], "raft_voters": [3]}
         etc = Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -127,6 +134,7 @@ class Inventory(unittest.TestCase):
               self.assertRaisesRegex(Failure, "could stop the service")):
             machine.Machine.start_node(mock.Mock(), "")
 
+    @pytest.mark.short
     def test_the_operators_settings_are_never_replaced(self):
         first = with_generated_part("", "id = 1\n") + "[[feed]]\n"
         self.assertEqual(with_generated_part(first, "id = 1\n"), first)
@@ -149,6 +157,7 @@ class Tokens(unittest.TestCase):
                 connection.send(site="lyon")
             return received.result()
 
+    @pytest.mark.short
     def test_only_the_centres_own_token_of_this_run_works_and_only_once(self):
         self.assertRaisesRegex(Failure, "not the token of lyon", self.join, self.tokens.issue("bordeaux"))
         self.assertRaisesRegex(Failure, "printed last", self.join, channel.Tokens().issue("lyon"))

@@ -3,11 +3,14 @@ import contextlib
 import ctypes
 import os
 import socket
-import subprocess
 import time
 
-from federation import launch, wait_until
+import pytest
+
+from federation import wait_until
 from support.case import EndToEnd
+
+pytestmark = pytest.mark.waits
 
 WATCHDOG = 2  # seconds; a sign is due four times in it
 TIMEOUT = 60  # seconds; only a hang reaches it
@@ -19,12 +22,9 @@ class Supervisor:
     """The other end of NOTIFY_SOCKET."""
 
     def __init__(self, path: str):
-        self.path = path
+        self.variables = {"NOTIFY_SOCKET": path, "WATCHDOG_USEC": str(WATCHDOG * 1000000)}
         self.socket = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
         self.socket.bind(path)
-
-    def launch(self, command: list[str], log: str) -> subprocess.Popen[bytes]:
-        return launch(command, log, {"NOTIFY_SOCKET": self.path, "WATCHDOG_USEC": str(WATCHDOG * 1000000)})
 
     def receives(self, line: str, seconds: float = TIMEOUT) -> bool:
         end = time.monotonic() + seconds
@@ -73,9 +73,10 @@ class Notify(EndToEnd):
         self.nodes = self.federation("lyon")
         self.systemd = Supervisor(self.nodes.path("notify"))
         self.addCleanup(self.systemd.socket.close)
+        self.nodes.variables |= self.systemd.variables
 
-    def start(self, name: str, command: list[str]) -> int:
-        self.nodes.running[name] = self.systemd.launch(command, self.nodes.log_file(name))
+    def wait_until_alive(self, name: str) -> int:
+        """@return The process id."""
         self.assertTrue(self.systemd.receives("READY=1"), self.nodes.log(name))
         self.assertTrue(self.systemd.receives("WATCHDOG=1"))
         return self.nodes.running[name].pid
@@ -86,8 +87,10 @@ class Notify(EndToEnd):
         self.assertTrue(self.systemd.receives("STOPPING=1"))
         self.assertEqual(process.wait(TIMEOUT), 0)
 
+    @pytest.mark.short
     def test_a_node_is_alive_while_its_room_answers(self) -> None:
-        pid = self.start("lyon", [self.nodes.program("vigied"), self.nodes.settings("lyon")])
+        self.nodes.spawn("lyon")
+        pid = self.wait_until_alive("lyon")
         self.assertTrue(self.systemd.receives("STATUS=In service"))
 
         def reports_the_hang() -> bool:
@@ -104,9 +107,10 @@ class Notify(EndToEnd):
         self.stop("lyon")
 
     def test_a_board_is_alive_while_its_loop_turns(self) -> None:
-        pid = self.start("board", [self.nodes.program("vigie-board"), self.nodes.path("lyon", "board.toml")])
+        board = self.nodes.start_board(wait=False)
+        pid = self.wait_until_alive(board.name)
         with Frozen([pid]):  # its first thread alone
             self.systemd.discard_queued()
             self.assertFalse(self.systemd.receives("WATCHDOG=1", 1.5 * WATCHDOG))
         self.assertTrue(self.systemd.receives("WATCHDOG=1"))
-        self.stop("board")
+        self.stop(board.name)

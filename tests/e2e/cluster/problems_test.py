@@ -3,10 +3,14 @@ import re
 import subprocess
 from pathlib import Path
 
+import pytest
+
 from federation import kill, wait_until
 from federation.browser import Browser
 from support.board.login_rig import TIMEOUT, Centres
 from support.case import EndToEnd
+
+pytestmark = pytest.mark.represented_by("e2e/in_service")
 
 SITES = ("lyon", "bordeaux", "marseille")
 SUPPORT = 402

@@ -10,6 +10,7 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
+import pytest
 import tomllib
 from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
@@ -60,7 +61,7 @@ class Sample(Nodes):
 
     def use_free_ports(self) -> None:
         first = self.port("lyon", "client_listen")
-        base = free_base(len(self.sites))
+        base = self.first_port = free_base(len(self.sites))
         for file in Path(self.folder).rglob("*.toml"):
             file.write_text(re.sub(r"(?<=127\.0\.0\.1:)\d+", lambda port: str(int(port[0]) - first + base),
                                    file.read_text("utf-8")), "utf-8")
@@ -104,10 +105,12 @@ def exam_count(replay: dict[str, Any]) -> int:
 
 
 class Catalogue(EndToEnd):
+    @pytest.mark.short
     def test_every_archive_is_listed(self) -> None:
         self.assertEqual({file.name.removesuffix(".tar.xz") for file in RELEASED.glob("*.tar.xz")},
                          set(SAMPLES))
 
+    @pytest.mark.short
     def test_every_version_in_the_changelog_has_its_data_and_its_level_s_hashes(self) -> None:
         source = (ROOT / "tests/actors/core/room/rules/frozen_levels_test.cpp").read_text("utf-8")
         one_exam, whole = ({int(level) for level in re.findall(r"\{\{(\d+)\},\s+\d+u", table)}
@@ -127,6 +130,7 @@ class Catalogue(EndToEnd):
                     self.assertIn(level, one_exam & whole if level >= 11 else one_exam,
                                   "frozen_levels_test.cpp lacks this level's hashes")
 
+    @pytest.mark.short
     def test_every_released_snapshot_format_has_a_sample(self) -> None:
         formats = {journal.get("snapshot") for one in SAMPLES.values() for journal in one["journal"]} - {None}
         self.assertEqual(formats, set(range(7, max(12, *formats) + 1)))
@@ -180,6 +184,7 @@ class Released(EndToEnd):
         self.assertEqual(nodes.gauge("vigie_local_room_failed_replays_total"), 0)
         nodes.catch_up()
 
+    @pytest.mark.short
     def test_every_backup_restores_to_its_recorded_digest(self) -> None:
         for name, sample in SAMPLES.items():
             for journal in (one for one in sample["journal"] if "backup" in one):
@@ -193,13 +198,12 @@ class Released(EndToEnd):
                     nodes.verify(data)
                     self.assertEqual(nodes.replay(data)["digest"], journal["digest"])
 
+    @pytest.mark.short
     def test_a_board_and_a_reader_continue_with_their_folders_of_0_3_0(self) -> None:
         nodes = self.unpack("f750e0e0")
         nodes.use_free_ports()
         nodes.serve()
-        nodes.run("board", [nodes.program("vigie-board"), nodes.path("lyon", "board.toml")])
-        wait_until("the board", lambda: "board_started" in nodes.log("board"), TIMEOUT)
-        board = Board("http://" + nodes.toml("lyon", "board.toml")["listen"])
+        board = Board(nodes.start_board("lyon").address)
         board.ask("login", {"name": "lecteur os Lyon", "password": "made-up words for a test"})
         self.assertEqual(board.ask("drafts/LYS-00HR")["content"]["text"], "Genou droit : pas de lésion")
         self.assertEqual(board.ask("phrases")["phrases"][0]["text"], "Pas de fracture décelée.")

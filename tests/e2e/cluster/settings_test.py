@@ -5,11 +5,15 @@ import os
 import pathlib
 import re
 
+import pytest
+
 from federation import wait_until
+from federation.board import Board
 from support.case import EndToEnd
 
 
 class Settings(EndToEnd):
+    @pytest.mark.short
     def test_threads_and_log_are_as_the_file_says(self):
         nodes = self.federation("lyon")
 
@@ -34,8 +38,7 @@ class Settings(EndToEnd):
         nodes = self.federation("lyon")
         pathlib.Path(nodes.log_file("lyon")).touch()
         log = os.stat(nodes.log_file("lyon"))  # as systemd says whose standard error it reads
-        os.environ["JOURNAL_STREAM"] = f"{log.st_dev}:{log.st_ino}"
-        self.addCleanup(os.environ.pop, "JOURNAL_STREAM")
+        nodes.variables["JOURNAL_STREAM"] = f"{log.st_dev}:{log.st_ino}"
         nodes.start()
         lines = nodes.log("lyon").splitlines()
         self.assertTrue(any(re.match(r"<6>\d{4}-\S+ info node_started ", line) for line in lines), lines)
@@ -44,21 +47,20 @@ class Settings(EndToEnd):
     def test_a_log_that_is_not_read_stops_neither_node_nor_board(self) -> None:
         nodes = self.federation("lyon")
         os.mkfifo(nodes.log_file("lyon"))
-        os.symlink(nodes.log_file("lyon"), nodes.log_file("board"))
+        os.symlink(nodes.log_file("lyon"), nodes.log_file("board-lyon"))
         with open(os.open(nodes.log_file("lyon"), os.O_RDWR | os.O_NONBLOCK), "r+b", 0) as pipe:
             fcntl.fcntl(pipe, fcntl.F_SETPIPE_SZ, 2**20)
             while pipe.write(b"\n" * 4096):
                 pass
             nodes.start()
-            nodes.run("board", [nodes.program("vigie-board"), nodes.path("lyon", "board.toml")])
-            board = demo.board.Board("http://" + nodes.toml("lyon", "board.toml")["listen"])
+            board = Board(nodes.start_board(wait=False).address)
 
             def answers():
                 with contextlib.suppress(OSError):
                     return board.ask("openapi.json")
             wait_until("the board", answers)
             self.assertGreater(nodes.metric("lyon", "vigie_log_dropped_lines_total"), 0)
-            self.assertEqual(nodes.stop("board"), 0)
+            self.assertEqual(nodes.stop("board-lyon"), 0)
             pipe.read()
             self.assertEqual(nodes.stop("lyon"), 0)
             self.assertRegex(pipe.read().decode(), r"(?s)log_lines_dropped site=lyon count=.* node_stopped")

@@ -3,14 +3,18 @@ import sys
 import time
 from pathlib import Path
 
+import pytest
+
 from chaos import shim
 from federation import ASSISTANT, wait_until
+from hospitals import messages
 from support.balancer import SITES, Balancer, new_order, open_readiness_port
 from support.case import EndToEnd
 from support.nodes import Nodes
 
-MERGE = (b"MSH|^~\\&|RIS|CHGAP|VIGIE|GARDE|||ADT^A40|MERGE|P|2.5.1\r"
-         b"PID|1||KEPT^^^IPP^PI||ESSAI^Anne||19700101|F\rMRG|FORMER^^^IPP^PI\r")
+pytestmark = [pytest.mark.waits, pytest.mark.represented_by("actors/host")]
+
+MERGE = messages.message("ADT^A40", messages.patient("KEPT"), "MRG|FORMER^^^CHGAP^PI").encode()
 READER = 101
 
 

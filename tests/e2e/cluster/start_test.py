@@ -7,6 +7,8 @@ import subprocess
 import tempfile
 from pathlib import Path
 
+import pytest
+
 from federation import wait_until
 from support.case import EndToEnd
 from support.programs import ROOT
@@ -28,6 +30,7 @@ class Start(EndToEnd):
         self.nodes.run("lyon", command)
         wait_until(event, lambda: event in self.nodes.log("lyon"))
 
+    @pytest.mark.short
     def test_the_log_is_json_by_setting_or_by_flag(self):
         for setting, flags in (("json", []), ("text", ["--log-format", "json"])):
             text = re.sub(r"(?m)^log_format.*\n", "", self.nodes.text("lyon"))
@@ -39,6 +42,7 @@ class Start(EndToEnd):
             self.assertEqual({line["site"] for line in lines}, {"lyon"})
             self.assertIn("node_stopped", [line["event"] for line in lines])
 
+    @pytest.mark.short
     def test_a_missing_address_ends_in_exit_75_and_is_named(self):
         self.listen_on_missing_address()
         ran = subprocess.run(self.vigied + ["--address-wait", "0"], capture_output=True, text=True,

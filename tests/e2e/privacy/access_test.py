@@ -2,14 +2,15 @@
 board's API and its events, with need_to_know and without. Every text of an exam carries a marker."""
 import json
 import re
-import socket
-import threading
 import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+import pytest
+
 from federation import wait_until
-from federation.board import Board, Refused
+from federation.board import Refused
+from hospitals import messages, mllp
 from support.case import EndToEnd
 from support.nodes import Nodes
 
@@ -47,21 +48,9 @@ def marked(*things):
     return {name.lower() for name in re.findall(r"MARK(GAP|PAU)", json.dumps(things))}
 
 
-def reject_reports(server):
+def reject_report(report):
     """A hospital's system that names the patient in its answer."""
-    def serve(connection):
-        data = b""
-        with connection:
-            while piece := connection.recv(65536):
-                *messages, data = (data + piece).split(b"\x1c\r")
-                for message in messages:
-                    connection.sendall(b"\x0bMSH|^~\\&|||||||ACK|1|P|2.5.1\rMSA|AE|%s|Patient MARKGAP inconnu"
-                                       b"\r\x1c\r" % message.split(b"|")[9])
-    try:
-        while True:
-            threading.Thread(target=serve, args=(server.accept()[0],), daemon=True).start()
-    except OSError:  # closed at the end of the test
-        pass
+    return messages.acknowledgement(report, "AE", "Patient MARKGAP inconnu")
 
 
 class Access(EndToEnd):
@@ -80,20 +69,11 @@ class Access(EndToEnd):
         for person in (305, 306):
             cls.change(person, r"roles = .*", f'roles = ["{PEOPLE[person][0]}"]')
             cls.change(person, r"establishment = .*", 'establishment = "ch-pau"')
-        host, port = nodes.toml("lyon", "site.toml")["feed"][0]["results"].removeprefix("mllp://").split(":")
-        server = socket.create_server((host, int(port)))
-        cls.addClassCleanup(server.close)
-        threading.Thread(target=reject_reports, args=(server,), daemon=True).start()
+        port = nodes.toml("lyon", "site.toml")["feed"][0]["results"].rpartition(":")[2]
+        cls.addClassCleanup(mllp.Receiver(int(port), reject_report).close)
         nodes.start()
-        nodes.run("board", [nodes.program("vigie-board"), nodes.path("lyon", "board.toml"),
-                            *(word for person in PEOPLE for word in ("--enter", nodes.person(person)))])
-
-        def links():
-            found = re.findall(r"(?m)^enter (\S+) .*/(\d+)-[^/]*$", nodes.log("board"))
-            return len(found) == len(PEOPLE) and found
-        address = "http://" + nodes.toml("lyon", "board.toml")["listen"]
-        cls.boards = {int(person): Board(address).enter(link)
-                      for link, person in wait_until("the board's links", links)}
+        server = nodes.start_board(people=PEOPLE)
+        cls.boards = {person: server.log_in(person) for person in PEOPLE}
 
     @classmethod
     def change(cls, person, pattern, instead):
@@ -274,6 +254,12 @@ class Access(EndToEnd):
         self.check_confinement(*exams[1:])
         self.check_concentrator(*exams[:2])
         self.check_rights()
+
+    @pytest.mark.short
+    def test_each_screen_receives_only_the_patients_that_its_user_needs_to_know(self):
+        _, received = self.play(30)
+        self.assertEqual({person: marked(events) for person, events in received.items()},
+                         {person: expected for person, (_, expected, _) in PEOPLE.items()})
 
     def set_need_to_know(self, is_on):
         self.nodes.set_rules(need_to_know=is_on)

@@ -12,9 +12,13 @@ import subprocess
 import uuid
 from pathlib import Path
 
+import pytest
+
 from federation import ASSISTANT, AUDITOR, kill, wait_until
 from federation.board import Board, Refused
 from support.hl7.reports import TIMEOUT, Guard, order
+
+pytestmark = pytest.mark.waits
 
 NAME = "ZQXMARK^Anaïs"
 STRANGER = 102  # a reader who is offered nothing
@@ -60,6 +64,7 @@ class Audited(Guard):
 class ThreeCentres(Audited):
     sites = ("lyon", "bordeaux", "marseille")
 
+    @pytest.mark.short
     def test_each_access_is_recorded_and_tampering_is_named(self):
         self.nodes.start()
         exam = self.send(order("A1", name=NAME))
@@ -197,23 +202,20 @@ class OneCentre(Audited):
 
     def records_a_failed_login(self):
         nodes = self.nodes
-        nodes.run("board", [nodes.program("vigie-board"), nodes.path("lyon", "board.toml")])
-        board = Board("http://" + nodes.toml("lyon", "board.toml")["listen"])
+        board = Board(nodes.start_board().address)
 
         def is_refused():
             try:
                 board.ask("login", {"name": "zqxmark", "password": "not the password"})
             except Refused as refused:
                 return refused.code == "wrong_password"
-            except OSError:
-                pass  # the board is not listening yet
             return False
         wait_until("the board to refuse a login", is_refused, TIMEOUT)
         line = wait_until("its line", lambda: next(
             (line for line in self.lines("lyon") if "|login|login|" in line), None), TIMEOUT)
         self.assertIn("address=127.0.0.1", line)
         self.assertNotRegex(line, r"\|ok\||zqxmark")
-        nodes.stop("board")
+        nodes.stop("board-lyon")
 
     def refuses_bad_requests(self):
         for subcommand in ("list", "verify"):

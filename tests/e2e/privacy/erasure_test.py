@@ -7,11 +7,16 @@ import subprocess
 import time
 from pathlib import Path
 
+import pytest
+
 from federation import ASSISTANT, AUDITOR, kill, wait_until
+from hospitals import messages
 from support.case import EndToEnd
 from support.hl7 import reports as guard
 from support.nodes import Nodes
 from support.stored_bytes import files_with
+
+pytestmark = pytest.mark.waits
 
 HOSPITAL, REASON = "ch-gap", ("--reason", "DPO-2026-014")
 FIRST, ERASED, KEPT, FINDING = "QZPREMIER", "QZEFFACE", "QZGARDE", "QZNODULE"
@@ -27,9 +32,9 @@ class Case(guard.Guard):
         return made
 
     def order(self, number, patient, name, control="NW", born="19710305"):
-        message = guard.order(number, control, name=name + "^Zoe") + b"OBX|1|NM|C^Creatinine^L||70|umol/L\r"
-        return self.send(message.replace(f"|P{number}^".encode(), f"|{patient}^".encode())
-                         .replace(b"19710305", born.encode()))
+        return self.send(messages.order(
+            number, "OBX|1|NM|C^Creatinine^L||70|umol/L", control=control, procedure="TDM abdomen",
+            pid={3: f"{patient}^^^CHGAP^PI", 5: f"{name}^Zoe^^^^^L", 7: born}))
 
     def cancelled(self, number, patient, name, **more):
         exam = self.order(number, patient, name, **more)
@@ -151,6 +156,7 @@ class Commands(Case):
         self.assertIn("1 exam erased", self.patient(*words, typed="1\n"))
         self.assertIn("Run this again", refusal)
 
+    @pytest.mark.short
     def test_find_export_the_refusals_a_leaving_hospital_and_a_restore(self):
         nodes, file = self.nodes, self.nodes.path("export")
         nodes.start()

@@ -13,6 +13,7 @@ import zoneinfo
 from pathlib import Path
 
 import openpyxl
+import pytest
 
 from federation import AUDITOR, wait_until
 from support.clock import avoid_month_end
@@ -91,6 +92,11 @@ class Export(guard.Guard):
         self.check_another_hospitals_auditor(first)
         self.check_refusals(first)
         self.check_service_report(len(exams) - 1)
+
+    @pytest.mark.short
+    def test_a_signed_exam_is_exported_without_any_marker(self):
+        self.nodes.start()
+        self.check_files(self.new_key("first"), [self.signed()])
 
     def check_files(self, key, exams):
         for name in ("rows.csv", "rows.xlsx"):

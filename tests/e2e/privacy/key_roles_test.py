@@ -2,6 +2,8 @@
 import re
 from pathlib import Path
 
+import pytest
+
 from support.case import EndToEnd
 from support.nodes import Nodes
 
@@ -31,12 +33,14 @@ class KeyRoles(EndToEnd):
         path.write_text(text, "utf-8")
         return str(path)
 
+    @pytest.mark.short
     def test_a_concentrator_cannot_confirm_a_key_as_the_administrator(self):
         hub = self.client_file("hub.toml", CONCENTRATOR, role="administrator", person=ADMINISTRATOR)
         key = self.new_key("second.key")
         self.nodes.vigie("key", "confirm", "403", key, config=hub, code=UNAUTHORISED)
         self.assertTrue(self.nodes.rows("key", "confirm", "403", key)[0]["applied"])
 
+    @pytest.mark.short
     def test_a_limited_key_has_only_its_role(self):
         key = self.new_key("limited.key")
         self.nodes.vigie("key", "confirm", "403", key, "--role", "reader", code=65)

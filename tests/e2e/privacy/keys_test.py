@@ -5,12 +5,16 @@ import subprocess
 import time
 from pathlib import Path
 
+import pytest
+
 from federation import wait_until
 from support.case import EndToEnd
 from support.nodes import Nodes
 
+pytestmark = pytest.mark.waits
+
 SITES = ("lyon", "bordeaux", "marseille")
-REVOKED_S = []  # from each revocation to the disconnection, for ops/check latency
+REVOKED_S_MAX = 10  # checked only with VIGIE_TIMED=1, which ops/check latency sets
 
 
 class Keys(EndToEnd):
@@ -29,12 +33,6 @@ class Keys(EndToEnd):
         """A new key: its file, and its public half."""
         path = self.nodes.path(name)
         return path, self.nodes.rows("key", "new", path, config=None)[0]["public"]
-
-    def person(self, number):
-        """Somebody's client file."""
-        folder = self.nodes.path("people")
-        return os.path.join(folder, next(name for name in os.listdir(folder)
-                                         if name.startswith(f"{number}-") and name.endswith(".toml")))
 
     def output_of(self, *words):
         """What somebody reads who looks at a terminal: both outputs."""
@@ -91,18 +89,22 @@ class Keys(EndToEnd):
             nodes.vigie("key", "revoke", key)
             begun = time.monotonic()
             lost = desk.hears("disconnected", site=site)
-            REVOKED_S.append(time.monotonic() - begun)
+            took = time.monotonic() - begun
+            if os.environ.get("VIGIE_TIMED"):
+                print(f"revocation at {site}: {took * 1000:.0f} ms")
+                self.assertLess(took, REVOKED_S_MAX)
             self.assertIn("revoked", lost["why"])
             wait_until("its end", lambda d=desk: d.process.poll() is not None)
             self.assertEqual(desk.process.returncode, 77)
             self.assertIn(f"key_turned_away site={site} key={key}", nodes.log(site))
             nodes.catch_up()
-            nodes.vigie("-C", self.person(number), "--patience", "2", "exams", config=None, code=69)
+            nodes.vigie("-C", nodes.person(number), "--patience", "2", "exams", config=None, code=69)
             wait_until("the refusal in the log", lambda s=site, k=key: re.search(
                 rf"key_refused site={s} door=client .* key={k} .* why=revoked", nodes.log(s)))
 
+    @pytest.mark.short
     def test_a_person_changes_their_own_key(self):
-        mine = self.person(105)
+        mine = self.nodes.person(105)
         path, public = self.generate_key("mine.key")
         (row,) = self.nodes.rows("-C", mine, "key", "rotate", public, config=None)
         self.assertTrue(row["until"])

@@ -6,11 +6,15 @@ import shutil
 import time
 from pathlib import Path
 
+import pytest
+
 from federation import kill, wait_until
 from federation.board import Board, Refused, totp_code
 from support.case import EndToEnd
 from support.nodes import Nodes
 from support.programs import ROOT
+
+pytestmark = pytest.mark.waits
 
 RELEASED = ROOT / "tests/released/board-cd5ae5e"
 RELEASED_KEY = json.loads(next(RELEASED.glob("people/*.json")).read_text("utf-8"))["public"]
@@ -30,7 +34,7 @@ class LoginCase(EndToEnd):
 
     @classmethod
     def setUpClass(cls):
-        cls.nodes = Nodes(*cls.sites)
+        cls.nodes, cls.servers = Nodes(*cls.sites), {}
         cls.addClassCleanup(cls.nodes.end)
         if not cls.has_key:
             cls.nodes.edit("lyon/board.toml", (r"(?m)^key_file = .*\n", ""))
@@ -53,22 +57,14 @@ class LoginCase(EndToEnd):
 
     @classmethod
     def start_board(cls, site):
-        Path(cls.nodes.log_file("board-" + site)).write_text("")
-        cls.nodes.run("board-" + site, [cls.nodes.program("vigie-board"), cls.nodes.path(site, "board.toml"),
-                                        "--enter", cls.nodes.person(HOSPITAL),
-                                        "--enter", cls.nodes.person(ADMINISTRATOR)])
-        cls.logged(site, "board_started")
+        cls.servers[site] = cls.nodes.start_board(site, (HOSPITAL, ADMINISTRATOR))
 
     @classmethod
     def logged(cls, site, text):
-        wait_until(f"{text} at {site}", lambda: text in cls.nodes.log("board-" + site), TIMEOUT)
+        wait_until(f"{text} at {site}", lambda: text in cls.servers[site].log(), TIMEOUT)
 
     def at(self, site):
-        return Board("http://" + self.nodes.toml(site, "board.toml")["listen"])
-
-    def enter(self, site, position):
-        lines = self.nodes.log("board-" + site).splitlines()
-        return self.at(site).enter([line.split()[1] for line in lines if line.startswith("enter ")][position])
+        return Board(self.servers[site].address)
 
     def log_in(self, site, password, name=NAME, **more):
         browser = self.at(site)
@@ -165,7 +161,7 @@ class Logins(LoginCase):
         self.lyon.ask("login", {"name": NAME, "password": FIRST})
         self.lyon.ask("lock", {})
         self.message(older_tab, "locked")
-        exam = self.enter("lyon", 0).ask("requests", {
+        exam = self.servers["lyon"].log_in(HOSPITAL).ask("requests", {
             "modality": "CT", "urgency": "p0", "order": "MARKED-1", "procedure": "MARKED",
             "patient": {"name": "MARKED"}, "question": "MARKED"})["exam"]
         self.assertEqual(older_tab.wait_for("RequestSubmitted", TIMEOUT, exam=exam)["card"]["alert"], "alarm")
@@ -254,7 +250,7 @@ class Logins(LoginCase):
                 self.refused("wrong_code", browser.ask, route, {**body, "code": "0"})
                 self.nodes.catch_up()
         self.refused("codes_locked", bordeaux.ask, "second-factor", {"code": "0"})
-        kill(self.nodes.running.pop("board-bordeaux"))
+        self.servers["bordeaux"].kill()
         self.start_board("bordeaux")
         right = totp_code(READER_SECRET, time.time() + 30)
         self.refused("codes_locked", bordeaux.ask, "login", {**READER, "code": right})
@@ -265,7 +261,7 @@ class Logins(LoginCase):
         self.refused("wrong_code", lyon.ask, "second-factor", {"code": self.codes[0]})
 
     def check_an_administrator_resets_the_second_factor_alone(self):
-        administrator = self.enter("bordeaux", 1)
+        administrator = self.servers["bordeaux"].log_in(ADMINISTRATOR)
         key, = (row for row in administrator.ask("keys")["keys"] if row["public"] in self.reader_key)
         self.assertEqual(key["second_factor"], "set")
         self.refused("unauthorised", self.lyon.ask, "keys/reset-second-factor", {"id": key["id"]})
@@ -343,6 +339,7 @@ class UpgradedBoard(LoginCase):
 
 
 class SecondFactorRule(LoginCase):
+    @pytest.mark.short
     def test_11_the_rule_leads_an_account_without_a_factor_to_set_one_up(self):
         self.administer(self.at("lyon").ask("enrol", {"name": NAME, "password": SECOND})["command"])
         self.log_in("lyon", SECOND)

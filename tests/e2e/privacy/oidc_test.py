@@ -8,6 +8,8 @@ import time
 import urllib.parse
 from pathlib import Path
 
+import pytest
+
 from federation import wait_until
 from federation.board import Board, Refused, totp_code
 from support.board.login_rig import CLIENT_SECRET, TIMEOUT, Centres
@@ -53,6 +55,7 @@ class Provider(EndToEnd):
                 self.nodes.log_file("board-lyon"))
             self.refused(browser, "exams", None, "second_factor")
 
+    @pytest.mark.short
     def test_only_a_valid_token_for_this_person_and_this_login_is_accepted(self):
         browser = self.configure()
         key, weak, now = self.provider.keys[0], SigningKey("weak", 1024), int(time.time())

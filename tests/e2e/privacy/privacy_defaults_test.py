@@ -3,9 +3,13 @@ keeps its access and its data, and `vigie doctor` says what to turn on."""
 import os
 import resource
 
+import pytest
+
+from hospitals import messages
 from support.case import EndToEnd
 from support.nodes import Nodes
-from support.old_order import order
+
+pytestmark = [pytest.mark.waits, pytest.mark.represented_by("e2e/access")]
 
 ADMINISTRATOR, HOSPITAL, READER = "client.toml", 501, 104
 PATIENT = "MARQUEUR"
@@ -22,7 +26,7 @@ class PrivacyDefaults(EndToEnd):
 
     def submit(self, nodes: Nodes) -> str:
         with open(nodes.path("order.hl7"), "w", encoding="utf-8") as file:
-            file.write(order("P1", place="CH-GAP").replace("DUPONT", PATIENT))
+            file.write(messages.order("P1", pid={5: PATIENT + "^Zoé"}))
         return str(nodes.rows("submit", "--hl7", file.name)[0]["exam"])
 
     def sees_patient(self, nodes: Nodes, exam: str, config: str) -> bool:

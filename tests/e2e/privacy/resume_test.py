@@ -15,18 +15,20 @@ from pathlib import Path
 from typing import Any
 from unittest import mock
 
+import pytest
 import websocket
 
-TESTS = Path(__file__).resolve().parents[1]
 from chaos import shim
 from federation import kill, wait_until
 from federation.board import record
 from federation.wide_area import WideArea
 from support.board.login_rig import PASSWORD, TIMEOUT, Centres
 from support.case import EndToEnd
+from support.programs import ROOT
 
 SITES = LYON, BORDEAUX, MARSEILLE = "lyon", "bordeaux", "marseille"
-RELEASED, RELEASED_READER, RECOVERY_CODE = TESTS / "released/board-fe8b4ad8", 101, "d848-79dc-fbed-1b46"
+RELEASED = ROOT / "tests/released/board-fe8b4ad8"
+RELEASED_READER, RECOVERY_CODE = 101, "d848-79dc-fbed-1b46"
 READER, REGULATOR, AUDITOR, HOSPITAL = 102, 201, 408, 501
 Json = dict[str, Any]
 
@@ -123,13 +125,9 @@ class Resume(EndToEnd):
 
     @classmethod
     def restart(cls, site: str) -> None:
-        name, nodes = "board-" + site, cls.nodes
-        cls.kill(name)
-        Path(nodes.log_file(name)).write_text("")
-        links = ["--enter", nodes.person(HOSPITAL)] if site != MARSEILLE else []
-        with mock.patch.dict(os.environ, cls.clocks[site].environment()):
-            nodes.run(name, [nodes.program("vigie-board"), nodes.path(site, "board.toml"), *links])
-        wait_until(name, lambda: "board_started" in nodes.log(name), TIMEOUT, nodes.log_file(name))
+        cls.kill("board-" + site)
+        with mock.patch.dict(cls.nodes.variables, cls.clocks[site].environment()):
+            cls.nodes.start_board(site, [HOSPITAL] if site != MARSEILLE else [])
 
     @classmethod
     def enrol(cls, person: int) -> None:
@@ -177,6 +175,7 @@ class Resume(EndToEnd):
         finally:
             self.nodes.running[name].send_signal(signal.SIGCONT)
 
+    @pytest.mark.short
     def test_a_login_survives_restarts_and_moves_and_leaves_no_secret_behind(self) -> None:
         home, ticket = self.log_in()
         self.assertEqual(home.ask("me")["boards"],

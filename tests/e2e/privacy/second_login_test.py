@@ -4,11 +4,15 @@ import shutil
 import time
 from unittest import mock
 
+import pytest
+
 from federation import wait_until
 from federation.board import Board, EventStream
 from support.board.three_boards import Web
 from support.case import EndToEnd
 from support.programs import ROOT
+
+pytestmark = pytest.mark.waits
 
 RELEASED = ROOT / "tests/released/board-cd5ae5e"
 TIMEOUT = 90  # seconds
@@ -19,15 +23,14 @@ def has(screen, op):
 
 
 class SecondLogin(EndToEnd):
+    @pytest.mark.short
     def test_a_superseded_screen_is_notified_and_raises_no_alert(self):
         nodes = self.federation("lyon")
         nodes.start()
         shutil.copytree(RELEASED, nodes.path("lyon", "board"), dirs_exist_ok=True)
         account = json.loads(next(RELEASED.glob("people/*.json")).read_text("utf-8"))
         nodes.vigie("key", "confirm", account["name"], f'public = "{account["public"]}"', patience=TIMEOUT)
-        nodes.run("board", [nodes.program("vigie-board"), nodes.path("lyon", "board.toml")])
-        wait_until("the board", lambda: "board_started" in nodes.log("board"), TIMEOUT)
-        browser = Board("http://" + nodes.toml("lyon", "board.toml")["listen"])
+        browser = Board(nodes.start_board().address)
         browser.ask("login", {"name": account["name"], "password": "password of the released sample"})
         event_stream = browser.listen("reader")
         self.addCleanup(event_stream.close)
@@ -45,6 +48,7 @@ class SecondLogin(EndToEnd):
 
 class ReturnToABoard(Web):
     """Lyon's board would learn of the login in Bordeaux only at its next renewal, seconds later."""
+    linked = (101, 104, 201, 301, 401, 501)
 
     def open_screens(self, site):
         screens = {}

@@ -7,6 +7,7 @@ import urllib.error
 import urllib.request
 from pathlib import Path
 
+import pytest
 import websocket
 from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
@@ -15,6 +16,8 @@ from federation import wait_until
 from federation.board import Board, Refused, record
 from support.board.login_rig import PASSWORD, TIMEOUT, Centres
 from support.case import EndToEnd
+
+pytestmark = pytest.mark.waits
 
 ADMINISTRATOR_AND_OBSERVER, HOSPITAL, LEAVER = "403", "501", "502"
 BEHIND_A_PROXY = 'public_url = "https://garde.example.org"\ntrusted_proxies = ["127.0.0.1"]\n'
@@ -86,6 +89,7 @@ class Tokens(EndToEnd):
     def states(self, *flags):
         return {row["id"]: row["state"] for row in self.nodes.ask("token", "list", *flags)["tokens"]}
 
+    @pytest.mark.short
     def test_a_token_works_at_every_board_until_it_is_revoked(self):
         made = self.create(HOSPITAL, "requester")
         token = made["token"]
