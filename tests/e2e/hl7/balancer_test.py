@@ -18,7 +18,7 @@ from support.case import EndToEnd
 from support.nodes import Nodes
 from support.pacs.rig import wait
 
-pytestmark = pytest.mark.waits
+pytestmark = [pytest.mark.waits, pytest.mark.represented_by("e2e/pacs_failover")]
 
 
 class OneAddress(EndToEnd):
@@ -92,7 +92,6 @@ class OneAddress(EndToEnd):
         balancer.wait_until("last_resort/second", "DOWN")
         self.assert_taken(balancer, "LYS")
 
-    @pytest.mark.short
     def test_orders_avoid_a_home_centre_that_is_dead_or_has_no_quorum(self) -> None:
         nodes, balancer = self.nodes, self.balancer()
         self.assert_taken(balancer, "MRS")

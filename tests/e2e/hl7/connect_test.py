@@ -73,6 +73,10 @@ class Connect(EndToEnd):
         return [self.nodes.vigie("directory", "show"), *map(self.nodes.text, self.nodes.sites)]
 
     @pytest.mark.short
+    def test_a_new_hospitals_order_and_report_get_through(self):
+        self.assertRegex(self.connect(0, "--centres", "lyon"), "(?s)test order accepted.*delivered")
+        self.assertEqual((self.restarted, self.nodes.ask("exams")["exams"]), (["lyon"], []))
+
     def test_a_hospital_is_connected_once_and_mistakes_change_nothing(self):
         nodes, before = self.nodes, self.state()
         self.assertIn("too wide", self.connect(78, "--from", "0.0.0.0/0"))

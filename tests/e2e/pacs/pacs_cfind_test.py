@@ -14,7 +14,7 @@ from support.pacs.scenarios import LAST_YEAR
 from support.pacs.studies import new_study, write_headers
 from support.programs import OPS
 
-pytestmark = [pytest.mark.waits, pytest.mark.represented_by("e2e/pacs")]
+pytestmark = pytest.mark.waits
 
 NAMES = (("ISO_IR 100", "latin-1", "LEFÈVRE"), ("ISO_IR 100", "cp1252", "CŒUR"), ("", "latin-1", "NOËL"),
          ("ISO_IR 192", "utf-8", "NGUYỄN"), ("ISO_IR 203", "iso8859-15", "LEBŒUF"),
@@ -50,6 +50,7 @@ class Cfind(EndToEnd):
         self.service.run("archive", confined([port], "dcmqrscp", "--check-find", "-c", folder + "/settings"))
         self.addCleanup(self.service.stop, "archive")
 
+    @pytest.mark.short
     def test_an_archive_with_one_association_no_counts_and_several_character_sets(self):
         folder, port, studies = self.service.path("archive"), self.service.pacs_port + 4, {}
         for declared, encoding, name in NAMES:

@@ -19,7 +19,7 @@ from support.pacs.rig import BIRTH_DATE, NAME, Service, events_of, linked, tasks
 from support.pacs.studies import new_study, write_headers
 from support.programs import bin_dir
 
-pytestmark = [pytest.mark.waits, pytest.mark.represented_by("e2e/pacs")]
+pytestmark = pytest.mark.waits
 
 
 class LostMachine(EndToEnd):
@@ -78,6 +78,7 @@ class LostMachine(EndToEnd):
         self.assertEqual((detail["urgency"], len(detail["findings"])), ("p1", 1))
         self.assertEqual(events_of(detail).count("ExamReady"), 1)
 
+    @pytest.mark.short
     def test_images_and_results_arrive_once_before_during_and_after_the_loss(self) -> None:
         engine = Balancer(self, self.service, "triage", SITES, TLS="no-ssl")
         self.read_study(engine)
