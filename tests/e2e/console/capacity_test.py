@@ -16,14 +16,14 @@ READER, HEAD = 101, 401
 
 class Capacity(EndToEnd):
     @pytest.mark.short
-    def test_a_small_history_gives_a_plan(self):
+    def test_a_small_history_gives_a_forecast(self):
         nodes = self.federation("lyon")
         nodes.start()
-        give_history(nodes, 8, 30, 1)
-        study = nodes.ask("capacity", "--days", "1", code=None, patience=TIMEOUT)
-        self.assertEqual(study["history"]["quality"], "limited")
-        self.assertEqual(len(study["plan"]["hours"]), 7 * 24)
-        self.assertGreater(max(hour["readers"] for hour in study["plan"]["hours"]), 0)
+        give_history(nodes, 2, 40, 1)
+        reply = nodes.ask("capacity", "--next-hour", code=None)
+        self.assertEqual(reply["history"]["quality"], "insufficient")  # for a plan
+        self.assertIn("CT", [row["modality"] for row in reply["history"]["modalities"]])
+        self.assertTrue(reply["next_hour"])
 
     def test_from_a_nodes_history_to_the_screens(self):
         self.nodes = self.federation("lyon")
