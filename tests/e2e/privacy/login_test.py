@@ -1,6 +1,7 @@
 """Accounts and logins at the boards of a real federation."""
 import csv
 import json
+import os
 import shlex
 import shutil
 import time
@@ -42,6 +43,8 @@ class LoginCase(EndToEnd):
         for site in cls.boards:
             folder = Path(cls.nodes.path(site, "board"))
             shutil.copytree(UPGRADED / site, folder, copy_function=shutil.copy, dirs_exist_ok=True)
+            for draft in folder.glob("drafts/*/*"):
+                os.utime(draft, (time.time(),) * 2)  # drafts expire, and the kernel ignores a moved clock
             file = folder / "people" / next(UPGRADED.glob("lyon/people/*")).name
             account = json.loads(file.read_text("utf-8"))
             file.write_text(json.dumps({**account, "used_step": 0}))  # whatever this machine's date is

@@ -114,6 +114,8 @@ class Resume(EndToEnd):
         cls.clocks = {site: shim.Levers(library, cls.nodes.path(site + ".levers")) for site in SITES}
         shutil.copytree(RELEASED, cls.nodes.path(LYON, "board"), copy_function=shutil.copy,
                         dirs_exist_ok=True)
+        for draft in Path(cls.nodes.path(LYON, "board")).glob("drafts/*/*"):
+            os.utime(draft, (time.time(),) * 2)  # drafts expire, and the kernel ignores a moved clock
         cls.nodes.start()
         for site in SITES:
             cls.restart(site)
