@@ -1,5 +1,6 @@
 """An ordinary evening goes on beside every kind of faulty client at once. `ops/check clients` runs them at
 full size, also with a released SDK, and limits delay and memory."""
+import shutil
 import tempfile
 import unittest
 
@@ -14,11 +15,15 @@ TIMEOUT = 180  # seconds; only a hang reaches it
 PAUSE = 0.25
 
 
+def end_and_remove(evening):
+    evening.end()
+    shutil.rmtree(evening.folder)  # not reached if a journal does not replay
+
+
 class FaultyClients(unittest.TestCase):
     def test_every_order_is_reported_and_only_faulty_keys_are_slowed(self):
-        folder = self.enterContext(tempfile.TemporaryDirectory(prefix="vigie-e2e-"))
-        evening = Evening(folder, bin_dir(), TIMEOUT)
-        self.addCleanup(evening.end)
+        evening = Evening(tempfile.mkdtemp(prefix="vigie-e2e-"), bin_dir(), TIMEOUT)
+        self.addCleanup(end_and_remove, evening)
         evening.begin("overseas")  # its election timeout outlasts the pauses of a busy machine
         evening.play(4, PAUSE)
         self.assertEqual(evening.slowed_clients(), {})
