@@ -30,7 +30,7 @@ class Provider(EndToEnd):
         cls.nodes.start()
         cls.nodes.start_board()
         cls.nodes.enrol(READER)
-        cls.rpps = cls.nodes.people[READER]["rpps"]
+        cls.rpps = cls.nodes.person_records[READER]["rpps"]
 
     def setUp(self):
         self.provider = MockProvider(*self.tls)
@@ -76,7 +76,7 @@ class Provider(EndToEnd):
             with self.subTest(cause, changes=changes):
                 response = self.visit(browser, **changes)
                 self.refused(browser, "oidc/finish", response, "provider_refused", cause)
-        other = self.visit(browser, SubjectNameID="8" + self.nodes.people[OTHER_READER]["rpps"])
+        other = self.visit(browser, SubjectNameID="8" + self.nodes.person_records[OTHER_READER]["rpps"])
         self.refused(browser, "oidc/finish", other, "other_rpps", "another person")
 
         for cause, changes in (("state:", {"state": "another"}), ("code:", {"code": ""}),

@@ -16,7 +16,7 @@ class Centres(Nodes):
     def __init__(self, *sites):
         super().__init__(*sites)
         self.set_rules(second_factor=True)
-        self.people = {one["id"]: one for one in self.toml("directory.toml")["person"]}
+        self.person_records = {one["id"]: one for one in self.toml("directory.toml")["person"]}
         self.board_files = {site: Path(self.path(site, "board.toml")).read_text("utf-8") for site in sites}
 
     def address(self, site="lyon"):
@@ -45,7 +45,7 @@ class Centres(Nodes):
             self.vigie(*shlex.split(part)[1:], patience=50)
 
     def account(self, person):
-        return {"name": self.people[person]["name"], "password": PASSWORD}
+        return {"name": self.person_records[person]["name"], "password": PASSWORD}
 
     def enrol(self, person):
         self.confirm(Board(self.address()).ask("enrol", self.account(person))["command"])
