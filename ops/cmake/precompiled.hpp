@@ -61,6 +61,35 @@ inline bool use_messages(Command& command, Proposal& proposal, Event& event, Exa
          Command{command} == command;
 }
 
+template <typename Key>
+bool use_key(Key key) {
+  std::vector<Key> list{key};
+  std::vector<Key> copy = list;
+  list = copy;
+  copy = std::move(list);
+  std::set<Key> set{key};
+  set.insert(key);
+  set.insert(Key{});
+  set.erase(key);
+  std::optional<Key> some = key;
+  some = Key{};
+  some = key;
+  some.reset();
+  return use_value(key, key) && set.contains(some.value_or(key)) && key < *some &&
+         std::find(copy.begin(), copy.end(), key) != copy.end();
+}
+
+inline bool use_keys() {
+  return use_key(ExamId{}) && use_key(SiteId{}) && use_key(PersonId{}) && use_key(SessionId{}) &&
+         use_key(EstablishmentId{}) && use_key(LogIndex{}) && use_key(std::string{}) &&
+         use_key(std::string_view{}) && use_key(std::size_t{}) && use_key(std::int64_t{});
+}
+
+inline bool use_records(Answer& answer, Report& report, Memo& memo, BootTime& boot, FedTime& time,
+                        UtcTime& utc, Millis& duration, Urgency& urgency, Role& role) {
+  return use_values(answer, report, memo, boot, time, utc, duration, urgency, role);
+}
+
 template <typename Json>
 std::string use_json(const std::string& text) {
   Json json = Json::parse(text, nullptr, false);

@@ -3,9 +3,11 @@
 #pragma once
 
 #include <cstdint>
+#include <new>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <utility>
 #include <variant>
 
@@ -50,25 +52,54 @@ Error error_of(Errc code, Why why, std::vector<std::string> about = {});
 /// @param what The value, and what is allowed.
 inline Error bad_value(std::string what) { return {Errc::bad_value, std::move(what)}; }
 
-/// A value or an Error. Like std::expected, which g++ 12 lacks.
+/// A value or an Error. Like std::expected, which g++ 12 lacks. It is a plain union because a
+/// std::variant for each T takes a twentieth of the build's time.
 template <class T>
 class [[nodiscard]] Result {
  public:
-  Result(T value) : content_(std::in_place_index<0>, std::move(value)) {}      // NOLINT: by design
-  Result(Error error) : content_(std::in_place_index<1>, std::move(error)) {}  // NOLINT
-  explicit operator bool() const { return content_.index() == 0; }
-  const T& value() const& { return VIGIE_ASSERT(content_.index() == 0), std::get<0>(content_); }
-  T& value() & { return VIGIE_ASSERT(content_.index() == 0), std::get<0>(content_); }
-  T&& value() && { return VIGIE_ASSERT(content_.index() == 0), std::get<0>(std::move(content_)); }
+  Result(T value) : value_(std::move(value)), has_value_(true) {}       // NOLINT: by design
+  Result(Error error) : error_(std::move(error)), has_value_(false) {}  // NOLINT
+  Result(const Result& other)
+    requires std::is_copy_constructible_v<T>
+  {
+    construct(other);
+  }
+  Result(Result&& other) noexcept { construct(std::move(other)); }
+  Result& operator=(Result other) noexcept {
+    destroy();
+    construct(std::move(other));
+    return *this;
+  }
+  ~Result() { destroy(); }
+
+  explicit operator bool() const { return has_value_; }
+  const T& value() const& { return VIGIE_ASSERT(has_value_), value_; }
+  T& value() & { return VIGIE_ASSERT(has_value_), value_; }
+  T&& value() && { return VIGIE_ASSERT(has_value_), std::move(value_); }
   const T& operator*() const& { return value(); }
   T& operator*() & { return value(); }
   T&& operator*() && { return std::move(*this).value(); }
   const T* operator->() const { return &value(); }
   T* operator->() { return &value(); }
-  const Error& error() const { return VIGIE_ASSERT(content_.index() == 1), std::get<1>(content_); }
+  const Error& error() const { return VIGIE_ASSERT(!has_value_), error_; }
 
  private:
-  std::variant<T, Error> content_;
+  template <class Other>
+  void construct(Other&& other) {
+    has_value_ = other.has_value_;
+    if (has_value_) {
+      new (&value_) T(std::forward<Other>(other).value_);
+    } else {
+      new (&error_) Error(std::forward<Other>(other).error_);
+    }
+  }
+  void destroy() { has_value_ ? value_.~T() : error_.~Error(); }
+
+  union {
+    std::remove_const_t<T> value_;
+    Error error_;
+  };
+  bool has_value_;
 };
 
 /// Success, or an Error.

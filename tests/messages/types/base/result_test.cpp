@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <memory>
 #include <set>
 
 #include "messages/types/protocol/command.hpp"
@@ -50,6 +51,27 @@ TEST(Errc, EveryRangeIsCataloguedWithoutHoles) {
 
 TEST(Errc, AnUnknownNumberIsKept) {
   EXPECT_EQ(errc_info(static_cast<Errc>(60'000)).code, static_cast<Errc>(60'000));
+}
+
+static_assert(!std::is_copy_constructible_v<Result<std::unique_ptr<int>>>);
+static_assert(std::is_nothrow_move_assignable_v<Result<std::unique_ptr<int>>>);
+
+TEST(Result, EveryAssignmentReleasesTheOldContentAndCopiesTheNew) {
+  using Shared = Result<std::shared_ptr<int>>;
+  const auto counted = std::make_shared<int>();
+  const std::string text(100, 'x');
+  const std::vector<Shared> contents{counted, Error{Errc::gap, text}};
+  for (const Shared& before : contents) {
+    for (const Shared& after : contents) {
+      Shared result = before;
+      result = after;
+      result = std::as_const(result);
+      const Shared moved = std::move(result);
+      EXPECT_EQ(counted.use_count(), after ? 3 : 2);
+      EXPECT_TRUE(after ? *moved == counted : moved.error().what == text);
+    }
+  }
+  EXPECT_EQ(counted.use_count(), 2);
 }
 
 TEST(Result, HoldsAValueOrAnError) {
