@@ -3,11 +3,15 @@
 cmake_minimum_required(VERSION 3.25)
 project(vigie VERSION 0.3.0 LANGUAGES C CXX ASM)
 
+option(BUILD_TESTING "Build the tests, the simulator, the checker and the benchmarks" ON)
+option(CMAKE_UNITY_BUILD "Compile each module as one unit, which is several times faster" ON)
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
 set(VIGIE_SANITIZE "" CACHE STRING "Sanitizers to build with, as for -fsanitize=")
 set_property(GLOBAL PROPERTY GLOBAL_DEPENDS_NO_CYCLES ON)
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_SOURCE_DIR}/ops/cmake")
 include(VigieFlags)
 include(VigieCompile)
@@ -26,7 +30,6 @@ find_package(spdlog REQUIRED)
 find_package(CLI11 REQUIRED)
 find_package(tomlplusplus REQUIRED)
 find_package(nlohmann_json REQUIRED)
-find_package(GTest REQUIRED)
 find_package(OpenSSL REQUIRED)
 find_package(date REQUIRED)
 find_package(ZLIB REQUIRED)
@@ -219,7 +222,9 @@ vigie_module(nodes/pacs/cfind DEPS nodes/pacs/tracker config/settings/pacs PRIVA
 vigie_program(vigie-pacs nodes/pacs DEPS nodes/pacs/qido nodes/pacs/cfind nodes/client nodes/hospital messages/codec
               ops/telemetry ops/exporter messages/replies EXTERNAL PkgConfig::systemd)
 
-include(tests/suite.cmake)
+if(BUILD_TESTING)
+  include(tests/suite.cmake)
+endif()
 include(VigieInstall)
 
 # Without optimisation these compile in several units, so that a change to one rule or route recompiles only a part.

@@ -1,33 +1,33 @@
-# The representative cases that ops/test runs of the longest tests. `ops/test --ci` and `ops/test NAME` run them whole.
+# What ops/test leaves to CI of the tests that are not under pytest, and so have no markers: the cases that take
+# seconds without optimisation. `ops/test --ci` and `ops/test NAME` run them. ops/tiers checks each pattern.
 
-vigie_short_test(actors/host/sim "--gtest_filter=CrashMatrixFloor.*:Roles/CrashMatrix.*/leader")
-vigie_short_test(sim/test "--gtest_filter=ThinNetwork.*:Topology.*:*.FreshSeeds*:*.ACutOffCentre*:*.TheSameSeed*")
+vigie_leave_to_ci(actors/core/delivery ForeignReader.DecodesExactly*)
+vigie_leave_to_ci(actors/core/room FrozenLevels.WholeHistories* Identities.NoSequence* Imports.Repeated*
+                  Accounts.AFlood* Batch.ARefusedCommandUndoes*)
+vigie_leave_to_ci(actors/core/views Look.MarksATruncatedList Look.*AFullRoom*)
+vigie_leave_to_ci(actors/host LongQueue.* Archives.A* Archives.*Reserve Archives.WhenNobody* Snapshots.AreMade*
+                  Membership.*AllTheirClosedExams Canary.*EveryFiveMinutes* Cluster.*LeaksSessions*
+                  Cluster.AnOwnSnapshotThatWaits* StalledDisk.AtMostCentres*)
+vigie_leave_to_ci(config/settings LargeDirectory.Passes*)
+vigie_leave_to_ci(nodes/hospital ClientOrders.ResendingAny* ChartChanges.*WhicheverNumbers* Following.AnyAdtEvent*
+                  Memory.EveryWay* Memory.FactsFollow* NewText.AnyWords* Ordered.EachDanger*)
+vigie_leave_to_ci(nodes/hospital/identities Identities.AThousand*)
+vigie_leave_to_ci(nodes/mllp ManyFeeds.AThousand*)
+vigie_leave_to_ci(nodes/site Node.StopsWhileTheRoom*)
+vigie_leave_to_ci(sim/night_test Guard.Reproduces*)
+vigie_leave_to_ci(storage RocksView.ANodeAtWork* */Rocks.OverwritingDrops*)
+vigie_leave_to_ci(storage/faults Faults.*NeverAcknowledged* Faults.AFlippedBit*)
 
-vigie_short_test(e2e/alarms --ordinary 50 --planted 50)
-vigie_short_test(e2e/alone -k strokes_are_delivered)
-vigie_short_test(e2e/board_clinical -k sees_the_checklist -k reads_late_text)
-vigie_short_test(e2e/board_failover -k node_and_board_killed)
-vigie_short_test(e2e/board_health -k a_board_is_ready)
-vigie_short_test(e2e/board_reader -k an_offer_is_never_silent -k a_changed_side -k four_keys -k two_tabs)
-vigie_short_test(e2e/board_screens -k a_request_is_a_draft -k a_changed_side_stops -k a_critical_correction)
-vigie_short_test(e2e/board_viewer -k one_window_follows)
-vigie_short_test(e2e/charts -k follows_a_merge_once -k moves_to_a_namesake)
-vigie_short_test(e2e/connect -k a_hospital_is_connected_once)
-vigie_short_test(e2e/directory -k a_rule_and_an_agreement -k a_bad_file -k a_key_is_confirmed)
-vigie_short_test(e2e/hl7_failover -k another_centre_sends)
-vigie_short_test(e2e/installed -k test_every_ -k the_demo_delivers)
-vigie_short_test(e2e/pacs -k a_reader_is_notified)
-vigie_short_test(e2e/pacs_qido -k no_fault_causes -k tls_with_a_password)
-vigie_short_test(e2e/reader_library -k side_changes_before -k exam_is_taken_away -k node_is_killed)
-vigie_short_test(e2e/resume -k a_login_survives -k a_logout_holds)
-vigie_short_test(e2e/typing -k a_pasted_report -k an_allergy_is_confirmed)
+# Of these, ops/test runs only the named cases.
+vigie_short_test(actors/host/sim "--gtest_filter=CrashMatrixFloor.*")
+vigie_short_test(sim/test "--gtest_filter=ThinNetwork.*:Topology.*:*.ACutOffCentre*")
+vigie_short_test(ops/alerts -k rules_and_samples_load -k an_urgent_report_pages -k each_says_whom)
 
-# Each case that these leave out names the core test of its rule, in @demo.variant_of.
-foreach(name board_api desks hl7_filing hl7_results roster safety_rules)
-  vigie_short_test(e2e/${name} --without-variants)
-endforeach()
+# These run at a smaller size (SAMPLES in ops/check.d/suite).
+vigie_short_test(actors/core/replica/sim)
+vigie_short_test(messages/hl7/sim)
+vigie_short_test(ops/readme)
 
-# ops/test leaves these out. Other tests of the same features represent them: in this order, e2e/board_people,
-# nodes/hospital, e2e/board_failover, actors/core/budget, e2e/pacs and nodes/hospital/identities.
-set_property(TEST e2e/board_gaps e2e/board_markers e2e/board_move e2e/clients e2e/pacs_busy nodes/hospital/slow
+# The test without /slow represents each of these.
+set_property(TEST actors/core/room/slow messages/hl7/slow nodes/hospital/slow sim/night_test/slow
              APPEND PROPERTY LABELS extended)

@@ -1,5 +1,6 @@
 # Every test, and the programs that only tests and checks use. The functions are in ops/cmake/VigieTest.cmake.
 enable_testing()
+find_package(GTest REQUIRED)
 include(VigieTest)
 
 vigie_test(messages/types DEPS messages/types)
@@ -120,6 +121,7 @@ vigie_fuzz_seeds(DEPS messages/codec messages/hl7 actors/core/room storage/journ
 
 # Tests of the pages, the scripts and the manual.
 vigie_script_test(nodes/board/pages nodes/board/pages/run unit 120)
+_vigie_add_test(nodes/board/types unit 60 COMMAND "${CMAKE_SOURCE_DIR}/nodes/board/pages/generate-types" --check)
 vigie_script_test(model/local_room model/local_room_test.py unit 60)
 vigie_script_test(planted/lines planted/plant_test.py unit 60)
 vigie_script_test(chaos chaos/chaos_test.py unit 60)
@@ -140,20 +142,14 @@ vigie_script_test(ops/public_names ops/public_names_test.py e2e 60
 vigie_script_test(ops/layers ops/layers_test e2e 300)
 vigie_script_test(ops/lint ops/lint_test.py e2e 180)
 
-# Tests with real processes. Every tests/e2e/NAME_test.py is the test e2e/NAME.
+# Tests with real processes. Every NAME_test.py under tests/e2e is the test e2e/NAME.
 set(programs vigied vigie vigie-data vigie-board vigie-pdf vigie-pacs vigie-verify vigie-journal-dump vigie-forge
-             vigie-history vigie-hl7 vigie-bench vigie-faulty-client vigie-client vigie-reader-probe vigie-example-reader)
+             vigie-history vigie-bench vigie-faulty-client vigie-client vigie-reader-probe vigie-example-reader)
 add_custom_target(programs DEPENDS ${programs})
-set(longest alarms attack board_clinical board_failover board_people board_reader board_screens board_viewer
-            board_gaps board_move board_walk chaos hl7_failover installed pacs pacs_busy pacs_qido reader_library)
-file(GLOB scripts CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}/tests" "${CMAKE_SOURCE_DIR}/tests/e2e/*_test.py")
-foreach(script IN LISTS scripts)
-  string(REGEX REPLACE "^e2e/(.*)_test.py$" "\\1" name "${script}")
-  set(timeout 240)
-  if(name IN_LIST longest)
-    set(timeout 600)
-  endif()
-  vigie_script_test(e2e/${name} ${script} e2e ${timeout} RUNS ${programs})
+file(GLOB_RECURSE files CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/tests/e2e/*_test.py")
+foreach(file IN LISTS files)
+  string(REGEX REPLACE "^.*/(.*)_test.py$" "e2e/\\1" name "${file}")
+  vigie_pytest(${name} "${file}" ${programs})
 endforeach()
 vigie_script_test(e2e/verify e2e/verify_test e2e 900 RUNS ${programs})
 vigie_script_test(ops/readme ops/readme_test e2e 900 RUNS ${programs} vigie-scenarios)
@@ -163,12 +159,7 @@ list(FILTER test_programs INCLUDE REGEX "_test$")
 vigie_script_test(ops/tiers ops/tiers_test.py e2e 60 RUNS ${test_programs})
 
 # These wait for more than half of their time, so two of them share a processor.
-set_tests_properties(storage storage/faults e2e/alone e2e/audit e2e/backup e2e/board e2e/board_people e2e/desks
-                     e2e/balancer e2e/board_health e2e/directory e2e/erasure e2e/feed e2e/hl7_failover e2e/hl7_filing
-                     e2e/hl7_links e2e/hl7_results e2e/in_service e2e/keys e2e/login e2e/notify e2e/pacs_failover
-                     e2e/pacs e2e/pacs_qido e2e/privacy_defaults e2e/rejoin e2e/roster e2e/tls e2e/token e2e/typing
-                     e2e/pacs_busy e2e/pacs_cfind e2e/reader_library e2e/second_login nodes/site ops/readme PROPERTIES PROCESSORS 1)
+set_tests_properties(storage storage/faults nodes/site ops/readme PROPERTIES PROCESSORS 1)
 # Only `ops/check full` runs the tests with the label long.
-set_property(TEST e2e/attack e2e/bench e2e/board_load e2e/board_walk e2e/verify ops/layers ops/lint sim/capacity
-             sim/test/slow APPEND PROPERTY LABELS long)
+set_property(TEST e2e/verify ops/layers ops/lint sim/capacity sim/test/slow APPEND PROPERTY LABELS long)
 include("${CMAKE_CURRENT_LIST_DIR}/short.cmake")

@@ -2,7 +2,7 @@
 # writing clients. No test is installed.
 #
 # share/doc/vigie mirrors the source tree, so that links and the paths that programs print
-# ("config/samples/site.toml") are valid there. tests/e2e/installed_test.py checks this.
+# ("config/samples/site.toml") are valid there. tests/e2e/cluster/installed_test.py checks this.
 include(GNUInstallDirs)
 set(doc "${CMAKE_INSTALL_DATAROOTDIR}/doc/vigie")
 set(packaging "${CMAKE_SOURCE_DIR}/ops/packaging")

@@ -14,16 +14,25 @@ function(_vigie_add_test name label timeout)
 endfunction()
 
 # vigie_short_test(NAME ARGUMENT...): the test NAME/short runs NAME with these further arguments, and replaces it in
-# ops/test. NAME gets the label extended, so `ops/test --ci` still runs it whole.
+# ops/test. NAME gets the label extended, so `ops/test --ci` still runs it whole. Only `ctest -C short` knows
+# NAME/short, so that plain ctest runs no case twice.
 function(vigie_short_test name)
   get_property(command GLOBAL PROPERTY VIGIE_COMMAND_${name})
-  add_test(NAME ${name}/short COMMAND ${command} ${ARGN})
-  foreach(property LABELS TIMEOUT COST PROCESSORS REQUIRED_FILES WORKING_DIRECTORY)
+  add_test(NAME ${name}/short CONFIGURATIONS short COMMAND ${command} ${ARGN})
+  foreach(property LABELS TIMEOUT COST PROCESSORS REQUIRED_FILES WORKING_DIRECTORY ENVIRONMENT)
     get_property(value TEST ${name} PROPERTY ${property})
     set_property(TEST ${name}/short PROPERTY ${property} "${value}")
   endforeach()
   set_property(TEST ${name}/short APPEND PROPERTY LABELS short)
   set_property(TEST ${name} APPEND PROPERTY LABELS extended)
+endfunction()
+
+# vigie_leave_to_ci(NAME PATTERN...): NAME/short is the GoogleTest test NAME without these cases.
+function(vigie_leave_to_ci name)
+  get_property(command GLOBAL PROPERTY VIGIE_COMMAND_${name})
+  list(GET command -1 negative_filter)
+  string(JOIN ":" filter ${negative_filter} ${ARGN})
+  vigie_short_test(${name} "${filter}")
 endfunction()
 
 # The sources under these folders of tests/ that no earlier program has. They are sorted by file name, so that moving
@@ -87,4 +96,22 @@ function(vigie_script_test name script label timeout)
     list(APPEND command "${CMAKE_BINARY_DIR}")
   endif()
   _vigie_add_test(${name} ${label} ${timeout} NEEDS ${S_RUNS} COMMAND ${command})
+endfunction()
+
+# vigie_pytest(NAME FILE program...): a file of end-to-end tests. Its markers (tests/pytest.ini) decide its tier.
+function(vigie_pytest name file)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${file}")
+  file(STRINGS "${file}" markers REGEX "pytest\\.mark\\.")
+  _vigie_add_test(${name} e2e 600 NEEDS ${ARGN} COMMAND /usr/bin/pytest -v "${file}")
+  set_tests_properties(${name} PROPERTIES ENVIRONMENT "VIGIE_BIN=${CMAKE_BINARY_DIR}/bin" COST 240)
+  if(markers MATCHES "mark\\.waits")
+    set_tests_properties(${name} PROPERTIES PROCESSORS 1 COST 600)
+  endif()
+  if(markers MATCHES "mark\\.long")
+    set_property(TEST ${name} APPEND PROPERTY LABELS long)
+  elseif(markers MATCHES "mark\\.short")
+    vigie_short_test(${name} -m short)
+  elseif(markers MATCHES "mark\\.represented_by")
+    set_property(TEST ${name} APPEND PROPERTY LABELS extended)
+  endif()
 endfunction()

@@ -20,8 +20,6 @@ if TYPE_CHECKING:
 Value = TypeVar("Value")
 #: People of `vigie init`. The assistant may see every exam, unlike the administrator of client.toml.
 ASSISTANT, AUDITOR = 404, 408
-#: Exit codes for a journal that a test has damaged, or whose node was killed before it had written one.
-UNREADABLE_JOURNAL = (os.EX_DATAERR, os.EX_NOINPUT)
 #: Polling asks for the same port hundreds of times. Callers must not change the result.
 parse_once = functools.lru_cache(tomllib.loads)
 
@@ -91,6 +89,8 @@ class Federation:
         self.running: dict[str, subprocess.Popen[bytes]] = {}  # by site, or what else it is
         self.variables: dict[str, str] = {}  # added to the environment of every program
         self.first_port = 0
+        #: A node that never started has no journal. A test that damages one adds the code that it expects.
+        self.accepted_replay_codes = {os.EX_OK, os.EX_NOINPUT}
 
     def make(self, base_port: int, *words: str) -> None:
         """@param words More of `vigie init`; without --site: our sites, on loopback."""
@@ -207,12 +207,12 @@ class Federation:
         self.replay_journals()
 
     def replay_journals(self) -> None:
-        """@raise Trouble The entries of a shared or local room break an invariant, or give another digest."""
+        """@raise Trouble A shared or local room's journal is damaged, or breaks an invariant or a digest."""
         folder = Path(self.folder)
         for data in [*folder.glob("*/data"), *folder.glob("*/data.local/room")]:
             ran = subprocess.run([self.program("vigie"), "journal", "replay", data], capture_output=True,
                                  text=True, check=False)
-            if ran.returncode not in (os.EX_OK, *UNREADABLE_JOURNAL):
+            if ran.returncode not in self.accepted_replay_codes:
                 raise Trouble(f"the replay of {data} exited with {ran.returncode}: {ran.stdout}{ran.stderr}")
 
     def http(self, site: str, path: str) -> str:
@@ -235,7 +235,7 @@ class Federation:
         place = ["-C", self.path(config), "--patience", str(patience)] if config else []
         try:
             ran = subprocess.run([self.program("vigie"), *place, *words], capture_output=True,
-                                 stdin=subprocess.DEVNULL, text=True, timeout=60, check=False,
+                                 stdin=subprocess.DEVNULL, text=True, timeout=patience + 50, check=False,
                                  env=os.environ | self.variables)
         except subprocess.TimeoutExpired as late:
             raise Trouble(str(late)) from None

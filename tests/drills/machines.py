@@ -179,7 +179,7 @@ PHONE = b"0499887766"
 
 def memory_fails(stage: Stage) -> None:
     """One centre is down, and a byte of an exam changes in another's memory."""
-    stage.has_planted_digest = True
+    stage.accepted_replay_codes.add(1)  # that node logs a wrong digest
     stage.nodes["marseille"].kill()
     lead(stage, "lyon")  # what a leader has in memory is sent to others
     exam = stage.rows("submit", "-e", "ch-gap", "-o", "M1", "--phone", PHONE.decode())[0]["exam"]

@@ -46,7 +46,6 @@ class Stage(Target):  # type: ignore[misc]
         self.name, self.programs, self.shorter = name, os.path.abspath(bin_dir), shorter
         self.desks: dict[tuple[str, str], Desk] = {}
         self.waiting: dict[str, str] = {}  # exams for a reader, by urgency
-        self.has_planted_digest = False  # a drill has made a node log a wrong one
 
     def make_programs(self) -> None:
         """`vigie` is the one of the office: what asks the nodes from outside is there."""
@@ -219,14 +218,6 @@ class Stage(Target):  # type: ignore[misc]
         """What a command of the page said, for whoever looks why a drill failed."""
         with open(self.path("typed"), "a", encoding="utf-8") as file:
             file.write(f"--- {what}\n{output}\n")
-
-    def replay_journals(self) -> None:
-        """The replay exits with 1 if the invariants hold but a logged digest differs."""
-        try:
-            super().replay_journals()
-        except Trouble as trouble:
-            if not (self.has_planted_digest and " exited with 1: " in str(trouble)):
-                raise
 
     def close(self, keep_files: bool = False) -> list[str]:
         """@return The failure of the journals' replay, if any. The files are then kept."""

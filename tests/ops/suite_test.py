@@ -13,11 +13,11 @@ project(small NONE)
 enable_testing()
 include(%s/ops/cmake/VigieTest.cmake)
 vigie_script_test(room room_test.py unit 60)
-vigie_script_test(room/slow room_test.py unit 60)
+vigie_pytest(room/slow ${CMAKE_SOURCE_DIR}/tests/slow_test.py)
+vigie_script_test(other room_test.py unit 60)
 vigie_script_test(storage/faults faults_test sim 60)
 vigie_script_test(flood flood_test e2e 60)
 set_property(TEST flood APPEND PROPERTY LABELS long)
-vigie_short_test(room/slow -k offer)
 """
 SCRIPTS = {
     "room_test.py": """#!/usr/bin/python3
@@ -27,12 +27,18 @@ class Room(unittest.TestCase):
     def test_ipv6(self): self.skipTest("no IPv6 loopback")
 unittest.main(verbosity=2)
 """,
+    "pytest.ini": (ROOT / "tests/pytest.ini").read_text(),
+    "slow_test.py": """import pytest
+@pytest.mark.short
+def test_offer(): pass
+def test_ipv6(): pytest.skip("no IPv6 loopback")
+""",
     "faults_test": """#!/bin/sh
 echo "$VIGIE_FAILED_CALLS/$VIGIE_RUN_SEED" >sample
 seq 100000
 printf 'faults_test.cpp:7: Skipped\\nno tmpfs\\n'
 """,
-    "flood_test": "#!/bin/sh\nexit 1\n",
+    "flood_test": "#!/bin/sh\necho too many connections\nexit 1\n",
 }
 
 
@@ -52,7 +58,7 @@ class Suite(unittest.TestCase):
         environment = {"PATH": os.environ["PATH"], "VIGIE_BUILD": self.tree / "build"}
         done = subprocess.run([ROOT / "ops/check.d/suite", *words], env=environment, text=True,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
-        return done.returncode, done.stdout
+        return done.returncode, done.stdout.replace("\n  ", " ")  # lists are wrapped
 
     def sample(self):
         return (self.tree / "sample").read_text().strip().split("/")
@@ -60,38 +66,44 @@ class Suite(unittest.TestCase):
     def test_the_default_tier_names_what_it_left_out_shortened_and_skipped(self):
         code, output = self.suite()
         self.assertEqual(code, 0, output)
-        self.assertRegex(output, r"Left out .*:\n  flood\n\nShortened .*:\n  storage/faults: 40 failed")
-        self.assertIn("  room, 1 case(s): no IPv6 loopback\n", output)
-        self.assertIn("  storage/faults, 1 case(s): no tmpfs\n", output)
-        self.assertTrue(output.endswith("100% tests passed, 0 tests failed out of 3\n"), output)
+        self.assertRegex(output, r"Left out .*: flood\nShortened: storage/faults \(40 failed")
+        self.assertIn(" room, 1 case(s): no IPv6 loopback", output)
+        self.assertIn(" storage/faults, 1 case(s): no tmpfs", output)
+        self.assertIn("Testing: 4 of 4", output)
+        self.assertNotRegex(output, "Start|Passed")
+        self.assertTrue(output.endswith("100% tests passed, 0 tests failed out of 4\n"), output)
         first = self.sample()
         self.suite()
         self.assertEqual(self.sample(), ["40", first[1]], "the same commit has the same seed")
 
     def test_ci_runs_whole_what_the_default_tier_runs_in_part(self):
         output = self.suite()[1]
-        self.assertRegex(output, r"(?s)room/slow/short \.+ +Passed.*Left to CI[^\n]*:\n  room/slow\n\n")
+        self.assertRegex(output, "Left to CI .*: the other cases of 1 test")
         self.assertNotRegex(output, r"room/slow\S*, 1 case")
         code, output = self.suite("--ci")
         self.assertEqual(code, 0, output)
-        self.assertIn("  room/slow, 1 case(s): no IPv6 loopback\n", output)
+        self.assertIn(" room/slow, 1 case(s): no IPv6 loopback", output)
         self.assertNotRegex(output, "/short|Left to CI")
 
     def test_the_full_tier_leaves_out_and_shortens_nothing(self):
         code, output = self.suite("--preset", "release")
         self.assertEqual((code, self.sample()[0]), (1, ""), output)
-        self.assertRegex(output, r"FAILED:\n  flood\nTo repeat: VIGIE_RUN_SEED=.* release flood\n")
+        self.assertIn("--- flood ---\ntoo many connections\n", output)
+        self.assertRegex(output, r"FAILED: flood\nTo repeat: VIGIE_RUN_SEED=.* release flood\n")
         self.assertNotRegex(output, "Left |Shortened|/short")
 
     def test_a_module_names_its_slow_part(self):
-        self.assertRegex(self.suite("room")[1], r"(?s)Left to CI[^\n]*:\n  room/slow\n.* out of 1\n$")
+        self.assertRegex(self.suite("room")[1], r"(?s)Left to CI[^\n]*: room/slow\n.* out of 1\n$")
 
     def test_a_case_runs_alone(self):
         code, output = self.suite("room", "-k", "offer")
         self.assertEqual((code, "Ran 1 test " in output), (0, True), output)
+        code, output = self.suite("room/slow", "-k", "offer")
+        self.assertEqual((code, "1 passed, 1 deselected" in output), (0, True), output)
 
     def test_a_selection_that_matches_nothing_is_refused(self):
         for words, reason in ((["rom"], "did you mean room"), (["room", "-k", "absent"], "no case"),
+                              (["room/slow", "-k", "absent"], "no case"),
                               (["unit", "-k", "offer"], "one test"), (["flood", "-k", "x"], "as a whole")):
             code, output = self.suite(*words)
             self.assertEqual((code, reason in output), (64, True), output)

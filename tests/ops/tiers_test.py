@@ -23,42 +23,45 @@ def cases(command):
 class Tiers(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        tests = json.loads(subprocess.check_output(["ctest", "--test-dir", BUILD, "--show-only=json-v1"]))
+        tests = json.loads(subprocess.check_output(
+            ["ctest", "-C", "short", "--test-dir", BUILD, "--show-only=json-v1"]))
         cls.commands = {test["name"]: test.get("command", []) for test in tests["tests"]}
         cls.labels = {test["name"]: {label for label in entry["value"] if "/" not in label}  # not folders
                       for test in tests["tests"] for entry in test["properties"] if entry["name"] == "LABELS"}
+        cls.default = {name.removesuffix("/short"): labels - TIERS for name, labels in cls.labels.items()
+                       if labels.isdisjoint({"extended", "long"})}
 
     def test_each_test_has_one_kind_and_ops_test_runs_every_kind(self):
         for name in self.commands:
             self.assertIn(self.labels.get(name, set()) - TIERS, [{kind} for kind in KINDS], name)
-        default = {name.removesuffix("/short"): labels - TIERS for name, labels in self.labels.items()
-                   if labels.isdisjoint({"extended", "long"})}
-        self.assertEqual(set().union(*default.values()), KINDS)
+        self.assertEqual(set().union(*self.default.values()), KINDS)
         self.assertLessEqual({"sim/test", "actors/host/sim", "storage/faults", "e2e/released", "e2e/chaos",
-                              "e2e/hl7_orders", "e2e/board_reader", "ops/readme"}, set(default))
+                              "e2e/hl7_orders", "e2e/board_reader", "ops/readme"}, set(self.default))
 
     def test_each_pattern_of_a_short_test_matches_a_case(self):
         for name in (name for name, labels in self.labels.items() if "short" in labels):
             program, *words = self.commands[name]
             if words[-1].startswith("--gtest_filter="):
-                for pattern in words[-1].partition("=")[2].split(":"):
+                for pattern in words[-1].partition("=")[2].lstrip("-:").split(":"):
                     self.assertTrue(cases([program, "--gtest_filter=" + pattern]), f"{name}: {pattern}")
             for pattern in re.findall(r" -k (\S+)", " ".join(words)):
-                # A script may make its cases from the scenarios in a subfolder.
-                sources = (file.read_text() for file in (Path(program), *TESTS.glob("e2e/*/*.py")))
-                self.assertTrue(any(re.search(r"def \w*" + pattern, text) for text in sources),
-                                f"{name}: {pattern}")
+                self.assertRegex(Path(program).read_text(), r"def \w*" + pattern, name)
 
-    def test_ops_test_runs_the_core_test_of_each_variant_that_it_leaves_out(self):
-        default = [command for name, command in self.commands.items()
-                   if command and self.labels[name].isdisjoint({"extended", "long"})]
-        core_tests = {case for command in default if command[-1].startswith("--gtest_filter=")
-                      for case in cases(command)}
-        shortened = {Path(command[0]).name for command in default if "--without-variants" in command}
-        for script in TESTS.glob("e2e/*_test.py"):
-            named = set(re.findall(r'@demo.variant_of\("(.+)"\)', script.read_text()))
-            self.assertEqual(named - core_tests, set(), script.name)
-            self.assertEqual(bool(named), script.name in shortened, script.name)
+    def test_ops_test_runs_a_case_of_each_end_to_end_file_or_of_the_test_that_represents_it(self):
+        for file in TESTS.glob("e2e/**/*_test.py"):
+            name = "e2e/" + file.name.removesuffix("_test.py")
+            if "long" not in self.labels[name] and name + "/short" not in self.labels:
+                other = re.search(r'pytest.mark.represented_by\("(.+?)"\)', file.read_text())
+                self.assertTrue(other, f"{name} needs one of the markers short, represented_by and long")
+                self.assertIn(other[1], self.default, name)
+
+    def test_plain_ctest_runs_no_test_both_whole_and_in_part(self):
+        self.assertNotIn("/short", subprocess.check_output(["ctest", "--test-dir", BUILD, "-N"], text=True))
+
+    def test_no_file_imports_a_test_file(self):
+        pattern = r"^\s*(import|from [a-z0-9_.]+ import|from) [a-z0-9_., ]+_test\b"
+        found = subprocess.run(["grep", "-rIE", pattern, TESTS], capture_output=True, text=True, check=False)
+        self.assertEqual((found.returncode, found.stdout), (1, ""))
 
     def test_each_test_file_is_run_or_compiled(self):
         used = {Path(word).resolve() for command in self.commands.values() for word in command}

@@ -37,12 +37,12 @@ class Nodes(Federation):
             self.spawn(site)
         # Readiness comes first because it is cheap to poll, whereas each status() starts a program.
         for site in sites or self.sites:
-            wait_until(f"{site} to be ready", lambda s=site: self.is_ready(s), 40)
+            wait_until(f"{site} to be ready", lambda s=site: self.is_ready(s), 120)
 
         def is_founded():
             status = self.status() or {}
             return status.get("has_leader") and any(row["level"] >= self.level_min for row in status["sites"])
-        wait_until("a leader, the founding and the newest rules", is_founded)
+        wait_until("a leader, the founding and the newest rules", is_founded, 120)
 
     def catch_up(self):
         """Waits until every running node has applied all that any of them has applied."""

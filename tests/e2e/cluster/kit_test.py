@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from federation import Trouble
+from federation import Trouble, wait_until
 from hospitals import messages, mllp
 from support.nodes import Nodes
 from support.staff import NEURO_READER, REGULATOR
@@ -52,6 +52,9 @@ def test_a_relay_closes_loses_or_delays(relay):
                 receiver.messages.clear()
                 with link.gap(fault):
                     mllp.send(connection, messages.order("DURING"))
+                    if arrives:
+                        wait_until("the relay to hold it", lambda: link.network.held)
+                        assert not receiver.messages
                 try:
                     connection.recv(1)
                 except ConnectionResetError:

@@ -1,4 +1,4 @@
-// Signatures are tested against a provider, in tests/e2e/oidc_test.py.
+// Signatures are tested against a provider, in tests/e2e/privacy/oidc_test.py.
 #include "nodes/board/oidc/id_token.hpp"
 
 #include <gtest/gtest.h>

@@ -3,7 +3,7 @@
 //
 // If a hash changes, put the changed rule behind a predicate of the open level (levels.hpp). If a
 // generator or night.hpp's directory must change, record the hashes again with the release's rules,
-// never with today's (tests/released/README.md). tests/e2e/released_test.py reads both tables.
+// never with today's (tests/released/README.md). The test e2e/released reads both tables.
 #include <random>
 
 #include "tests/actors/core/room/night.hpp"
