@@ -43,7 +43,7 @@ def class_cleanups(request):
 
 @pytest.fixture
 def new_federation(request):
-    """The files of `vigie init`, by default for Lyon alone, for a test that edits them before start()."""
+    """The files of `vigie init`, by default for Lyon alone. A file overrides this fixture to edit them."""
     marker = request.node.get_closest_marker("federation", pytest.mark.federation.mark)
     nodes = Nodes(*marker.args or ["lyon"])
     request.addfinalizer(nodes.end)

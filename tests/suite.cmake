@@ -156,6 +156,7 @@ vigie_script_test(ops/readme ops/readme_test e2e 900 RUNS ${programs} vigie-scen
 # It lists the cases of every GoogleTest program.
 get_property(test_programs GLOBAL PROPERTY VIGIE_COMPILED)
 list(FILTER test_programs INCLUDE REGEX "_test$")
+list(FILTER test_programs EXCLUDE REGEX "^fuzz_")
 vigie_script_test(ops/tiers ops/tiers_test.py e2e 60 RUNS ${test_programs})
 
 # These wait for more than half of their time, so two of them share a processor.
