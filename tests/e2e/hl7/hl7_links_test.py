@@ -40,7 +40,10 @@ def issue(folder: str, name: str, issuer: str, days: int, subject: str = "", hos
 def drop_packets(own: socket.socket) -> None:
     """Attaches a socket filter whose only instruction is "return 0"."""
     so_attach_filter, program = 26, ctypes.create_string_buffer(struct.pack("HBBI", 6, 0, 0, 0))
-    own.setsockopt(socket.SOL_SOCKET, so_attach_filter, struct.pack("HP", 1, ctypes.addressof(program)))
+    try:
+        own.setsockopt(socket.SOL_SOCKET, so_attach_filter, struct.pack("HP", 1, ctypes.addressof(program)))
+    except PermissionError:
+        pytest.skip("this kernel lets only root filter a TCP socket")
 
 
 class SharedFeeds(EndToEnd):
