@@ -84,7 +84,8 @@ vigie_module(messages/workflow DEPS messages/replies PRIVATE_DEPS messages/calen
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(actors/core/delivery DEPS messages/types messages/calendar messages/hl7 PRIVATE_DEPS messages/workflow
              EXTERNAL PkgConfig::sodium)
-vigie_module(actors/core/views DEPS messages/replies actors/core/room PRIVATE_DEPS messages/hl7 actors/core/delivery)
+vigie_module(actors/core/views DEPS messages/replies actors/core/room
+             PRIVATE_DEPS messages/hl7 messages/support actors/core/delivery)
 vigie_module(actors/core/search FOLDERS workload research
              DEPS messages/types actors/core/room actors/core/views actors/core/kpi
              PRIVATE_DEPS messages/calendar messages/hl7 messages/workflow

@@ -17,7 +17,7 @@ vigie_test(actors/core/room SLOW "RandomNights.*:Rules.EachOfThem*:Cells.*"
            DEPS actors/core/room actors/core/delivery)
 vigie_test(actors/core/kpi WORDS_OF actors/core/room DEPS actors/core/kpi actors/core/room)
 vigie_test(actors/core/views WITH actors/core/search WORDS_OF actors/core/room DEPS actors/core/views actors/core/room
-           actors/core/search actors/host messages/hl7)
+           actors/core/search actors/host messages/hl7 messages/support messages/workflow)
 vigie_test(messages/identity DEPS messages/identity)
 vigie_test(messages/clinical DEPS messages/clinical)
 vigie_test(messages/hl7 SIM "Fuzz.FiftyThousand*" SLOW "Spelling.NoCharacter*" DEPS messages/hl7)
@@ -82,9 +82,11 @@ vigie_test(verify/test DEPS tests/verify messages/codec EXTERNAL nlohmann_json::
 vigie_module(tests/sim DEPS messages/types messages/codec actors/core/room actors/core/replica actors/host
              actors/supervisor storage/memory nodes/client nodes/site ops/telemetry
              tests/verify/linear PRIVATE_DEPS nodes/link nodes/hospital actors/core/delivery
+             actors/core/views messages/replies messages/workflow
              EXTERNAL PkgConfig::xxhash PUBLIC_EXTERNAL caf_core)
 # The waiting room under the load of a night, without faults.
-vigie_module(tests/sim/night DEPS messages/types actors/core/room nodes/office/capacity)
+vigie_module(tests/sim/night DEPS messages/types actors/core/room nodes/office/capacity messages/workflow
+             PRIVATE_DEPS actors/core/views)
 vigie_test(sim/night_test WITH nodes/office/capacity SLOW "Capacity*" TIMEOUT 180
            DEPS tests/sim/night actors/core/search)
 # GoogleTest runs these cases only on request. The one that is filtered out is a benchmark: ops/check capacity.

@@ -9,6 +9,7 @@
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/levels.hpp"
 #include "actors/core/room/visibility.hpp"
+#include "actors/core/views/waits_view.hpp"
 #include "actors/host/clients/auditing.hpp"
 #include "messages/types/base/holds.hpp"
 #include "messages/types/protocol/batch.hpp"
@@ -213,6 +214,11 @@ Result<void> Serving::check_privacy(const Key& key, const ClientRequest& request
   const std::string* reference = auditors_reason(command);
   if (reference && !reference->empty() && !room::states_reference(*reference)) {
     return error_of(Errc::bad_value, Why::reason_unclear);
+  }
+  if (const auto* deferral = std::get_if<DeferWait>(&command)) {
+    const room::Session* sender = room_.state().sessions().find(request.session);
+    const bool is_repeated = sender && request.request <= sender->last_request;
+    if (!is_repeated) return views::check_wait_exists(room_.state(), *deferral);
   }
   if (room::levels::confines_to_hospital(room_.level())) return {};
   // This node may not have applied the session's attach yet.

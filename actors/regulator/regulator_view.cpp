@@ -54,6 +54,8 @@ bool RegulatorView::wants(const Event& event) {
     case EventKind::procedure_changed:
     case EventKind::change_acked:
     case EventKind::text_received:
+    case EventKind::instructions_received:
+    case EventKind::wait_deferred:
     case EventKind::message_posted:
     case EventKind::messages_read:
     case EventKind::study_linked:

@@ -246,6 +246,22 @@ RECORD(AckReport, schema::AckReport,
   STRUCT(exam, Exam)
   VALUE(version, Version))
 
+RECORD(AckInstructions, schema::AckInstructions,
+  STRUCT(exam, Exam)
+  VALUE(through, Through)
+  VALUE(only_opened, OnlyOpened))
+
+RECORD(RecordCall, schema::RecordCall,
+  VALUE(exam, Exam)
+  NAME(to, To)
+  VALUE(through, Through))
+
+RECORD(DeferWait, schema::DeferWait,
+  VALUE(exam, Exam)
+  NAME(wait, Wait)
+  VALUE(minutes, Minutes)
+  NAME(reason, Reason))
+
 RECORD(AckProtocol, schema::AckProtocol,
   STRUCT(exam, Exam)
   VALUE(version, Version))

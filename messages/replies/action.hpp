@@ -68,7 +68,10 @@ enum class ActionName : std::uint8_t {
   tell_result,
   unlink_study,
   unpin,
-  want_images
+  want_images,
+  ack_instructions,
+  defer_wait,
+  record_call
 };
 std::string_view name_of(ActionName value);
 
@@ -84,6 +87,7 @@ struct CheckedAction {
 struct CheckedActions {
   std::uint32_t level = 0;  ///< The room's feature level.
   std::vector<CheckedAction> actions;
+  std::uint32_t deferral_minutes_max = 0;  ///< The limit of `defer_wait`. @sparse
   Extras extras = {};
 };
 

@@ -248,6 +248,8 @@ struct ExamDetail : ExamRow {
   bool checklist_outdated = false;                 ///< The hospital has said more since. @sparse
   std::optional<std::vector<CheckAdvice>> checks;  ///< With `role=regulator`. @board @optional
   EstablishmentId establishment_id;                ///< @tracked @optional
+  /// The hospital has said that all images are there, perhaps without their count. @sparse @tracked
+  bool images_complete = false;
 };
 
 }  // namespace vigie::replies

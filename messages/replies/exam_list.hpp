@@ -11,6 +11,7 @@
 #include "messages/replies/action.hpp"
 #include "messages/replies/released_facts.hpp"
 #include "messages/replies/reply.hpp"
+#include "messages/replies/waits.hpp"
 #include "messages/types/exam.hpp"
 #include "messages/types/person.hpp"
 
@@ -29,6 +30,8 @@ struct TaskRow {
   bool overdue = false;            ///< @tracked
   /// A review of `new_texts`, for lack of a technologist. @sparse @tracked
   bool only_new_text = false;
+  std::vector<CallItem> say = {};         ///< For a call to the hospital: what to say. @sparse
+  std::string phone = {};                 ///< The number to call. @sparse
   std::optional<std::string> alert = {};  ///< @board @optional @ref Alert
   std::optional<bool> may_close = {};     ///< With `role`. @board @optional
   Extras extras = {};
@@ -89,6 +92,13 @@ struct ExamRow {
   std::optional<ExamNumber> local_exam;
   /// In a local room, the shared exam of which it is a copy. @tracked
   std::optional<ExamNumber> shared_exam;
+  /// What it waits for. A list's row has only the waits that are due or deferred. @sparse @tracked
+  std::vector<WaitRow> waits;
+  /// Instructions to the hospital, oldest first. A list's row has only the pending ones. @sparse
+  std::vector<InstructionRow> to_hospital;
+  std::optional<CriticalRow> critical_result;
+  /// With a due wait or a pending instruction: the number to call at the hospital. @optional
+  std::string phone;
   std::optional<Withheld> withheld;
   /// For programs of release 0.2.0: inputs of that release's rules, such as `question_open`, for
   /// the person who asks. Use `checked` instead. @no_api

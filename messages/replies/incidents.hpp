@@ -196,6 +196,8 @@ struct Incidents {
   /// Likewise, hospitals whose HL7 feeds had a backlog for over 5 seconds. @sparse
   std::vector<SlowedHospital> slowed_hospitals;
   std::vector<HealthFinding> findings;  ///< Of disks, certificates, boards and gateways. @sparse
+  /// The waits that are due. A node of an earlier release omits the key.
+  std::optional<std::vector<WaitGroup>> waits;
   /// Only in a local room. Unsigned exams whose transfer to the shared room has not ended.
   std::optional<std::vector<MovedIncident>> moved;
   std::optional<std::vector<FeedRow>> feeds;  ///< Only with the argument `feeds`. @no_api

@@ -623,6 +623,9 @@ struct Command {
     noteLinks @90 :NoteLinks;
     amendClosed @91 :AmendClosed;
     ackReport @92 :AckReport;
+    ackInstructions @93 :AckInstructions;
+    recordCall @94 :RecordCall;
+    deferWait @95 :DeferWait;
   }
 }
 
@@ -908,9 +911,38 @@ struct ReviseProtocol {
 }
 
 struct AckReport {
-  # From level 11 on: a hospital without recipients has opened this version of the report.
+  # From level 11 on: the hospital has opened this version, which no feed has acknowledged.
   exam @0 :ExamRef;
   version @1 :UInt16;
+}
+
+struct AckInstructions {
+  # From level 12 on: the sender has seen the exam's instructions to their role.
+  exam @0 :ExamRef;
+  through @1 :UInt32;
+  # The number of the newest instruction that was shown. 0: all. 1: none, since numbers start at 2.
+  onlyOpened @2 :Bool;
+  # They were displayed, and the person has confirmed nothing. This is not enough for a withdrawn
+  # injection, or for a hold after the protocol.
+}
+
+struct RecordCall {
+  # From level 12 on: the sender has phoned the protocol and the pending instructions to the hospital.
+  exam @0 :UInt64 $means(exam);
+  to @1 :Text;
+  # The function of the person who answered.
+  through @2 :UInt32;
+  # As in AckInstructions. A newer instruction stays pending.
+}
+
+struct DeferWait {
+  # From level 12 on: postpones the escalation of a wait. A higher urgency ends the deferral.
+  exam @0 :UInt64 $means(exam);
+  wait @1 :Text;
+  # A name from the exam's `waits`.
+  minutes @2 :UInt32;
+  # At most 30 for a p0 or a critical result, 60 for a p1, 240 for a p2 and 1440 for a p3.
+  reason @3 :Text;
 }
 
 struct AckProtocol {
@@ -971,7 +1003,7 @@ struct AnswerCancel {
 }
 
 struct TellResult {
-  # Records that a result was communicated orally.
+  # Records that a result was communicated orally. From level 12 on, it settles a critical result.
   exam @0 :UInt64 $means(exam);
   to @1 :Text;
   # The function of the person who was informed.
@@ -1043,7 +1075,7 @@ enum TaskKind {
   # Something that a person must do about an exam.
   none @0;
   callTechnologist @1;
-  # The protocol was not delivered, or not acknowledged.
+  # A protocol or an instruction has not reached the hospital. See RecordCall.
   findPatient @2;
   # No images have arrived.
   callReader @3;
@@ -2120,6 +2152,8 @@ enum EventKind {
   reportHeld @110;
   reportOpened @111;
   textReceived @112;
+  instructionsReceived @113;
+  waitDeferred @114;
 }
 
 struct Event {

@@ -16,6 +16,7 @@
 #include "messages/types/checklist.hpp"
 #include "messages/types/delivery.hpp"
 #include "messages/types/exam_message.hpp"
+#include "messages/types/instruction.hpp"
 #include "messages/types/study.hpp"
 
 namespace vigie {
@@ -198,6 +199,16 @@ struct Task {
   bool is_overdue = false;
   FedTime since, due;
   bool operator==(const Task&) const = default;
+};
+
+/// A person knows why a wait is long, and has postponed its escalation (T58).
+struct Deferral {
+  std::string wait;               ///< its name; the room does not interpret it
+  Urgency urgency = Urgency::p2;  ///< of the exam at that time
+  PersonId by;
+  FedTime at, until;
+  std::string reason;
+  bool operator==(const Deferral&) const = default;
 };
 
 /// Why somebody did what needs a reason, or what was said on the phone.
@@ -386,6 +397,11 @@ struct Exam {
   std::vector<PossibleFinding> possible_findings = {};  ///< at most limits::findings_count
   LateText late_text = {};
   Checklist checklist = {};
+  // From level 12 on.
+  bool awaits_feed = false;  ///< `open_by` is for a report that a feed must acknowledge
+  std::uint32_t instructions_issued = 0;
+  std::vector<Instruction> to_hospital = {};  ///< each message, and the newest of each other kind
+  std::vector<Deferral> deferrals = {};       ///< at most one for each wait
   bool operator==(const Exam&) const = default;
 };
 

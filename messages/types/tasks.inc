@@ -1,6 +1,7 @@
 // Every kind of task, in the order of its stable number: TASK(name, the role that owns it).
+// Each needs a row in actors/core/views/waits.inc.
 TASK(none, assistant)
-TASK(call_technologist, assistant)  // the protocol was not acknowledged (T6) or delivered (T51)
+TASK(call_technologist, assistant)  // a protocol or an instruction has not reached the hospital (T6, T51, T57)
 TASK(find_patient, assistant)       // no image came (T9)
 TASK(call_reader, assistant)        // his lease ended on a P0 or P1 (T14)
 TASK(critical_result, assistant)    // to be acknowledged by the hospital

@@ -23,6 +23,8 @@ constexpr Label action_label_rows[] = {
     {Group::field, "images", "Nombre d'images", "Number of images"},
     {Group::field, "instructions", "Consignes pour le manipulateur",
      "Instructions for the technologist"},
+    {Group::field, "wait", "Attente", "Wait"},
+    {Group::field, "minutes", "Durée, en minutes", "Duration, in minutes"},
     {Group::field, "urgency", "Urgence", "Urgency"},
     {Group::field, "region", "Région", "Region"},
     {Group::field, "protocol", "Protocole", "Protocol"},
@@ -43,8 +45,10 @@ constexpr Label action_label_rows[] = {
     {Group::action, "set_urgency", "Changer l'urgence", "Change the urgency"},
     {Group::action, "revise_protocol", "Changer le protocole", "Change the protocol"},
     {Group::effect, "regulator_revise_protocol",
-     "L'hôpital reçoit le nouveau protocole et doit le confirmer.",
-     "The hospital receives the new protocol and must confirm it."},
+     "Si l'hôpital ne reçoit pas le nouveau protocole, une tâche demande de l'appeler. Une "
+     "injection retirée se téléphone tout de suite.",
+     "If the hospital does not receive the new protocol, a task asks for a call. A withdrawn "
+     "injection is phoned at once."},
     {Group::action, "ack_change", "Modification vue (dit au téléphone)",
      "Change acknowledged by phone"},
     {Group::effect, "regulator_ack_change",
@@ -62,6 +66,9 @@ constexpr Label action_label_rows[] = {
     {Group::effect, "regulator_acquisition_partial",
      "L'examen va aux lecteurs tout de suite, marqué INCOMPLET.",
      "The exam goes to the readers immediately, marked INCOMPLETE."},
+    {Group::action, "record_call", "Noter l'appel", "Record the call"},
+    {Group::action, "ack_instructions", "Confirmer la consigne", "Confirm the instruction"},
+    {Group::action, "defer_wait", "Reporter l'alerte", "Defer the alert"},
     {Group::action, "hold", "Mettre en attente", "Put on hold"},
     {Group::action, "tell_result", "Résultat dit au téléphone", "Result given by phone"},
     {Group::action, "ask_read", "Demander une autre lecture", "Request another reading"},
@@ -105,10 +112,10 @@ constexpr Label action_label_rows[] = {
      "The exam continues, and the hospital is notified."},
     {Group::action, "bypass", "Lire sans protocole", "Read without a protocol"},
     {Group::effect, "duty_bypass",
-     "Il va tout de suite aux lecteurs, sans régulateur et même si les images sont incomplètes. "
-     "Son lecteur le voit.",
-     "It goes to the readers immediately, without a regulator and even if images are missing. Its "
-     "reader is warned."},
+     "Il va tout de suite aux lecteurs avec les images déjà reçues, même incomplètes, et sans "
+     "régulateur. Son lecteur le voit.",
+     "It goes to the readers immediately with the images received so far, even if some are "
+     "missing, and without a regulator. Its reader is warned."},
     {Group::effect, "duty_set_urgency",
      "La file change tout de suite. L'hôpital avait demandé {2}.",
      "The queue changes immediately. The hospital requested {2}."},
@@ -119,8 +126,8 @@ constexpr Label action_label_rows[] = {
     {Group::effect, "duty_unpin", "Il retourne à sa place dans la file.",
      "It returns to its place in the queue."},
     {Group::effect, "duty_hold",
-     "Personne ne le reçoit jusqu'à ce que vous le repreniez. Un rappel vient après 30 minutes.",
-     "The exam is offered to no reader until you resume it. You get a reminder after 30 minutes."},
+     "Personne ne le reçoit jusqu'à ce que vous le repreniez. Une alerte vient si cela dure.",
+     "The exam is offered to no reader until you resume it. An alert comes if that takes long."},
     {Group::action, "duty_keep", "Garder : la garde le lit", "Keep for the on-call service"},
     {Group::effect, "duty_keep", "La garde de son hôpital est finie ; il est lu ici quand même.",
      "The hospital's on-call period has ended, but the exam is still read here."},
@@ -190,8 +197,11 @@ constexpr Label action_label_rows[] = {
      "Un collègue lit l'examen aussi ; vous voyez sa réponse ici.",
      "A colleague also reads the exam. The answer appears here."},
     {Group::action, "want_images", "Images à compléter", "Request more images"},
-    {Group::effect, "reader_want_images", "L'hôpital complète l'examen, qui vous revient ensuite.",
-     "The hospital completes the exam, which then comes back to you."},
+    {Group::effect, "reader_want_images",
+     "Si l'hôpital n'ouvre pas votre demande, la régulation l'appelle. L'examen complété vous "
+     "revient.",
+     "If the hospital does not open your request, the regulators phone it. The completed exam "
+     "comes back to you."},
     {Group::action, "release", "Remettre dans la file", "Return to the queue"},
     {Group::effect, "reader_release",
      "L'examen retourne à la file, un autre le lit. Votre texte reste dans vos brouillons.",

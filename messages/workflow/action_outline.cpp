@@ -44,6 +44,13 @@ bool has_change_to_ack(const Situation& s) {
   return s.exam.has(ExamFlag::unacked_change) && !is_readers;
 }
 
+bool has_pending_instruction(const Situation& s) {
+  return std::ranges::count(s.exam.to_hospital, replies::InstructionReceipt::pending,
+                            &replies::InstructionRow::receipt) > 0;
+}
+
+bool has_wait(const Situation& s) { return !s.exam.waits.empty(); }
+
 std::vector<Outline> outlines() {
   using A = replies::ActionName;
   using enum ExamState;
@@ -129,6 +136,11 @@ std::vector<Outline> outlines() {
       {A::adopt_late, {{by(reader, head), in_hand}}},
       {A::keep_late, {{by(reader), in_room}, {by(head), in_room | in(closed)}}},
       {A::read_here, {{correspondents, open}}},
+      {A::ack_instructions, {{by(requester, technologist), in_room}}, has_pending_instruction},
+      {A::record_call,
+       {{by(regulator, assistant, reader, head), in_room}},
+       has_pending_instruction},
+      {A::defer_wait, {{by(regulator, assistant, reader, head), in_room}}, has_wait},
   };
 }
 
@@ -182,9 +194,9 @@ bool is_likely(replies::ActionName action, const Situation& s) {
 
 std::vector<std::string> allowed_commands(Situation s, Set<Role> roles) {
   using enum replies::ActionName;
-  constexpr replies::ActionName unlisted[] = {unlink_study, join_exams, other_patient,
-                                              reopen,       close_task, adopt_late,
-                                              keep_late,    read_here,  record_dose};
+  constexpr replies::ActionName unlisted[] = {
+      unlink_study, join_exams, other_patient, reopen,           close_task,  adopt_late,
+      keep_late,    read_here,  record_dose,   ack_instructions, record_call, defer_wait};
   std::set<CommandNumber> commands;
   for (int number = 1; number < role_count; ++number) {
     s.role = static_cast<Role>(number);

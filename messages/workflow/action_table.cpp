@@ -33,6 +33,17 @@ Names task_options(const Situation& s) {
   return names;
 }
 
+Names wait_options(const Situation&) { return {}; }  // the node lists them
+
+Names deferral_minutes(const Situation& s) {
+  Names choices;
+  for (const std::uint32_t minutes : {10u, 20u, 30u, 60u, 120u, 240u, 720u, 1440u}) {
+    if (s.exam.checked && minutes <= s.exam.checked->deferral_minutes_max)
+      choices.push_back(std::to_string(minutes));
+  }
+  return choices;
+}
+
 Names linked_studies(const Situation& s) {
   Names uids;
   if (!s.details) return uids;
@@ -74,6 +85,10 @@ Json shown_order(const Situation& s) {
   if (s.exam.modality != Modality::unknown) order["modality"] = name_of(s.exam.modality);
   if (s.exam.side != Side::none) order["side"] = name_of(s.exam.side);
   return order;
+}
+Json shown_instructions(const Situation& s) {
+  const auto& shown = s.exam.to_hospital;
+  return {{"through", shown.empty() ? before_first_instruction : shown.back().number}};
 }
 Json shown_protocol(const Situation& s) { return {{"version", s.details->protocol_version}}; }
 Json shown_images(const Situation& s) { return {{"images", s.details->images}}; }
@@ -197,6 +212,17 @@ std::vector<ActionDefinition> action_rows() {
      .console = {{"donner", "N A_QUI", "au service de jour de l'hôpital"}}},
     {.name = A::tell_result, .command = C::tell_result, .fields = {line("to"), paragraph("text")},
      .console = {{"dire", "N A_QUI TEXTE", "noter à qui le résultat a été dit de vive voix"}}},
+    {.name = A::record_call, .command = C::record_call,
+     .shown = shown_instructions, .fields = {line("to")},
+     .console = {{"transmis", "N A_QUI",
+                  "noter à qui les consignes affichées ont été dites au téléphone"}}},
+    {.name = A::ack_instructions, .command = C::ack_instructions, .shown = shown_instructions,
+     .steps = {{"vu N", "confirmer les consignes affichées"}}},
+    {.name = A::defer_wait, .command = C::defer_wait,
+     .fields = {choice("wait", wait_options), choice("minutes", deferral_minutes), reason},
+     .console = {{"differer", "N ATTENTE MINUTES MOTIF",
+                  "reporter l'alerte d'un retard dont la cause est connue ; "
+                  "voir N nomme les attentes"}}},
     {.name = A::close_task, .command = C::close_task,
      .shown = shown_revision, .fields = {choice("task", task_options), reason},
      .console = {{"fait", "N TACHE COMMENT", "une tâche est faite", {}, by(Role::support)}}},
@@ -252,7 +278,8 @@ std::vector<ActionDefinition> action_rows() {
      .steps = {{"refuser MOTIF", "la demande prise, après avoir rappelé l'hôpital"}}},
     {.name = A::ack_protocol, .command = C::ack_protocol, .shown = shown_protocol,
      .steps = {{"vu N [VERSION]",
-                "le protocole (sans version : le dernier) et la modification sont vus"}}},
+                "le protocole et la modification sont vus ; "
+                "sans version : le dernier, et les consignes affichées"}}},
     {.name = A::ack_change, .command = C::ack_change, .shown = shown_order,
      .steps = {{"vu [N]", "vous avez pris connaissance de la modification de la demande"}}},
     {.name = A::acquisition_started, .command = C::acquisition_started,

@@ -102,23 +102,26 @@ Alert task_event_alert(const Event& event, Role role) {
   const Alert alert = task_alert(task, event.urgency, is_overdue, role);
   const bool is_authors = task == TaskKind::ai_result && !is_overdue &&
                           (is_final(event.state) || event.state == ExamState::preliminary);
-  return event.kind == EventKind::task_closed || is_authors ? silenced(alert) : alert;
+  // An overdue task sounds through its wait, which a person may have deferred.
+  return event.kind != EventKind::task_opened || is_authors ? silenced(alert) : alert;
 }
 
 // Events.
 
+/// The room's reminders make no sound: the waits decide when the duty head hears of a delay.
 Alert duty_event_alert(const Event& event) {
   switch (event.kind) {
     case EventKind::regulation_overdue:
     case EventKind::info_overdue:  // the first reminder is for the regulators
-      return event.text == "1" ? Alert::none : Alert::chime;
+      return event.text == "1" ? Alert::none : Alert::notice;
     case EventKind::exam_without_reader:
-      return alarm_if_p0(event.urgency, Alert::chime);
+      return event.text == "declined" || event.text == "missed"
+                 ? alarm_if_p0(event.urgency, Alert::chime)
+                 : Alert::notice;
     case EventKind::urgency_set:
       return asks_vital(event) ? Alert::alarm : Alert::none;
     case EventKind::exam_held:
-      if (is_only_announced(event)) return Alert::none;
-      return !event.by || event.urgency <= Urgency::p1 ? Alert::chime : Alert::notice;
+      return is_only_announced(event) ? Alert::none : Alert::notice;
     case EventKind::child_read:
       return is_second_reading(event) ? Alert::chime : Alert::none;
     case EventKind::exam_copied:
@@ -154,12 +157,12 @@ Alert regulation_event_alert(const Event& event) {
       return is_in_hand(event.state) || event.state == ExamState::suspended ? Alert::notice
                                                                             : Alert::chime;
     case EventKind::info_provided:
-    case EventKind::info_overdue:
     case EventKind::images_stalled:
     case EventKind::images_unrequested:
     case EventKind::order_refused:
       return Alert::chime;
     case EventKind::request_amended:
+    case EventKind::info_overdue:
       return Alert::notice;
     default:
       return Alert::none;
@@ -192,6 +195,7 @@ Alert reader_event_alert(const Event& event) {
     case EventKind::messages_read:
     case EventKind::order_updated:
     case EventKind::prior_found:
+    case EventKind::wait_deferred:
       return Alert::none;
     default:
       return event.exam ? Alert::notice : Alert::none;
@@ -262,11 +266,20 @@ Alert event_alert(const Event& event, Role role) {
 
 // Exams, as the queries return them.
 
-Alert overdue_exam_alert(const replies::ExamRow& exam) {
-  const ExamState state = exam.state;
-  const bool is_attended =
-      is_in_hand(state) || state == ExamState::held || state == ExamState::suspended;
-  return exam.urgency <= Urgency::p1 && !is_attended ? Alert::chime : Alert::notice;
+Alert duty_wait_alert(const replies::ExamRow& exam, const replies::WaitRow& wait) {
+  if (wait.stage == replies::WaitStage::pager) return Alert::alarm;
+  if (wait.stage == replies::WaitStage::owner)
+    return wait.asks == Role::duty_head ? Alert::notice : Alert::none;
+  const bool is_vital = exam.urgency == Urgency::p0 || exam.has(ExamFlag::urgency_lowered);
+  const bool is_unattended = wait.wait == "regulator" || wait.wait == "reader";
+  return is_vital && is_unattended ? Alert::alarm : Alert::chime;
+}
+
+Alert strongest_wait_alert(const replies::ExamRow& exam, Role role) {
+  Alert strongest = Alert::notice;
+  for (const replies::WaitRow& wait : exam.waits)
+    strongest = std::max(strongest, wait_alert(exam, wait, role));
+  return strongest;
 }
 
 Alert requester_exam_alert(const replies::ExamRow& exam) {
@@ -296,6 +309,7 @@ std::string_view name_of(Alert alert) {
 Alert EventAlerts::take(const Event& event) {
   const Audience audience = audience_of(role_);
   if (event.kind == EventKind::message_posted && self_ && event.by == self_) return Alert::none;
+  if (event.kind == EventKind::critical_acked && self_ && event.by == self_) return Alert::none;
   if (audience == Audience::reader) return event_alert(event, role_);
   if (is_repeated(event)) return Alert::none;
   // Without an exam, `by` is the person whom the event is about.
@@ -351,7 +365,30 @@ Alert task_alert(const replies::TaskRow& task, Urgency urgency, Role role) {
   if (task.task == TaskKind::none) return Alert::notice;
   if (task.owner == Role::reader && audience_of(role) == Audience::regulation) return Alert::none;
   const Alert alert = task_alert(task.task, urgency, task.overdue, role);
+  // The patient may be on the table, so one chime is not enough.
+  if (audience_of(role) == Audience::regulation &&
+      std::ranges::any_of(task.say, &replies::CallItem::needs_person))
+    return alarm_if_p0(urgency, Alert::ring);
   return task.only_new_text && !task.overdue ? referral_alert(alert, urgency) : alert;
+}
+
+Alert wait_alert(const replies::ExamRow& exam, const replies::WaitRow& wait, Role role) {
+  if (wait.stage < replies::WaitStage::owner) return Alert::none;
+  const auto task =
+      std::ranges::find(exam.tasks, wait.wait, [](const auto& one) { return name_of(one.task); });
+  const bool is_task = task != exam.tasks.end();
+  const Alert of_task = is_task ? task_alert(*task, exam.urgency, role) : Alert::none;
+  switch (audience_of(role)) {
+    case Audience::duty:
+      return std::max(of_task, duty_wait_alert(exam, wait));
+    case Audience::onlooker:
+      return std::max(of_task, silenced(duty_wait_alert(exam, wait)));
+    case Audience::regulation:
+      if (is_task) return of_task;
+      return addressee_of(wait.asks) == Role::regulator ? Alert::chime : Alert::none;
+    default:  // a sound would interrupt the work that is late
+      return wait.owner == role ? Alert::notice : Alert::none;
+  }
 }
 
 Alert request_alert(const ExamCard& request) {
@@ -362,7 +399,7 @@ Alert request_alert(const ExamCard& request) {
 Alert exam_alert(const replies::ExamRow& exam, Role role) {
   switch (audience_of(role)) {
     case Audience::duty:
-      return overdue_exam_alert(exam);
+      return strongest_wait_alert(exam, role);
     case Audience::onlooker:
       return Alert::notice;
     case Audience::requester:

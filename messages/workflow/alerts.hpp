@@ -50,10 +50,12 @@ class EventAlerts {
 Alert task_alert(TaskKind task, Urgency urgency, bool is_overdue, Role role);
 /// A task of a newer release is a notice.
 Alert task_alert(const replies::TaskRow& task, Urgency urgency, Role role);
+/// For one of the exam's waits. Alert::none before it has reached that role.
+Alert wait_alert(const replies::ExamRow& exam, const replies::WaitRow& wait, Role role);
 /// For a request that waits for a regulator.
 Alert request_alert(const ExamCard& request);
-/// For an exam that needs the role's attention: an overdue one for the duty screens, one with news
-/// for its requester, one to perform for the technologist.
+/// For an exam that needs the role's attention: its strongest wait for the duty screens, one with
+/// news for its requester, one to perform for the technologist.
 Alert exam_alert(const replies::ExamRow& exam, Role role);
 /// The details also show a corrected report and a question that the exam has moved past.
 Alert exam_alert(const replies::ExamDetail& exam, Role role);

@@ -182,8 +182,8 @@ constexpr Label label_rows[] = {
      "other information in the request"},
 
     // A console appends " au NUMBER" to the tasks that are phone calls.
-    {Group::task, "call_technologist", "protocole non reçu ou non vu : appeler le manipulateur",
-     "protocol not received or not seen: call the technologist"},
+    {Group::task, "call_technologist", "consigne non reçue ou non vue : appeler l'hôpital",
+     "instruction not received or not seen: call the hospital"},
     {Group::task, "find_patient", "pas d'images : trouver le patient",
      "no images: find the patient"},
     {Group::task, "call_reader", "appeler le lecteur", "call the reader"},
@@ -452,6 +452,7 @@ std::span<const Label> catalogue() {
   static const std::vector<Label> all = [] {
     std::vector<Label> rows(std::begin(label_rows), std::end(label_rows));
     for (const Label& row : action_labels()) rows.push_back(row);
+    for (const Label& row : wait_labels()) rows.push_back(row);
     return rows;
   }();
   return all;

@@ -11,10 +11,10 @@ namespace vigie::presentation {
 namespace {
 
 constexpr std::array<std::string_view, group_count> group_names = {
-    "state",   "progress", "urgency", "modality", "region",   "side",    "age",     "flag",
-    "context", "task",     "purpose", "report",   "delivery", "role",    "skill",   "filter",
-    "mode",    "shift",    "service", "code",     "study",    "verdict", "concern", "event",
-    "action",  "effect",   "field",   "link",     "check"};
+    "state",   "progress", "urgency", "modality", "region",   "side",    "age",         "flag",
+    "context", "task",     "purpose", "report",   "delivery", "role",    "skill",       "filter",
+    "mode",    "shift",    "service", "code",     "study",    "verdict", "concern",     "event",
+    "action",  "effect",   "field",   "link",     "check",    "wait",    "instruction", "receipt"};
 
 /// Events whose name is not already plain English.
 constexpr std::pair<EventKind, std::string_view> english_events[] = {

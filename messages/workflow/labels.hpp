@@ -51,8 +51,11 @@ enum class Group : std::uint8_t {
   field,
   link,   ///< what is wrong with an HL7 link
   check,  ///< the regulator's checklist, and late text
+  wait,   ///< unless it is a task; this and the next two: see wait_labels.cpp
+  instruction,
+  receipt,
 };
-inline constexpr int group_count = 29;
+inline constexpr int group_count = 32;
 std::string_view name_of(Group group);
 
 enum class Emphasis : std::uint8_t {
@@ -71,6 +74,10 @@ struct Label {
 std::span<const Label> catalogue();
 /// The part of the catalogue that words the actions.
 std::span<const Label> action_labels();
+/// The part that words waits and instructions.
+std::span<const Label> wait_labels();
+/// What a wait is called, whether it is a task or not.
+std::string wait_label(std::string_view wait, Language language = Language::french);
 
 /// A name without a label, such as one from a newer node, is returned unchanged.
 std::string label(Group group, std::string_view name, Language language = Language::french);

@@ -130,8 +130,18 @@ PROBLEM(resend_needed, page, duty_head, all, phone, "vigieresendneeded",
   "{0} must resend the orders that {1} may have lost", "{0} doit renvoyer les demandes que {1} a pu perdre")
 PROBLEM(exam_waits, page, duty_head, centre, staff, "vigieexamwaits",
   "an urgent exam is waiting too long for a reader{1}", "un examen urgent attend un radiologue{1}")
-PROBLEM(request_waits, page, duty_head, all, staff, "vigierequestwaits",
-  "an urgent request is waiting too long for a regulator", "une demande urgente attend un régulateur")
+PROBLEM(request_waits, page, duty_head, centre, staff, "vigierequestwaits",
+  "an urgent request is waiting too long for a regulator{1}", "une demande urgente attend un régulateur{1}")
+PROBLEM(hospital_waits, page, duty_head, centre, phone, "vigiescanwaits",
+  "an urgent exam is waiting too long for its hospital's answer or images{1}", "un examen urgent attend la réponse ou les images de son hôpital{1}")
+PROBLEM(reading_waits, page, duty_head, centre, reader, "vigiereadingwaits",
+  "the report of an urgent exam is overdue{1}", "le compte rendu d’un examen urgent est en retard{1}")
+PROBLEM(call_waits, page, duty_head, centre, phone, "vigiecallwaits",
+  "nobody has phoned an urgent instruction or result to its hospital{1}", "une consigne ou un résultat urgent n’a pas été téléphoné à l’hôpital{1}")
+PROBLEM(critical_waits, page, duty_head, centre, result, "vigiecriticalwaits",
+  "a critical result has not reached the doctor{1}", "un résultat critique n’a pas été transmis au médecin{1}")
+PROBLEM(task_waits, page, duty_head, centre, decide, "vigietaskwaits",
+  "a hold or a task of an urgent exam is overdue{1}", "la mise en attente ou une tâche d’un examen urgent dure trop{1}")
 PROBLEM(nobody_reads, page, duty_head, all, staff, "vigienobodyreads",
   "exams are waiting, and no reader is logged in", "des examens attendent, et aucun radiologue n’est connecté")
 PROBLEM(duty_lost, page, duty_head, all, duty, "vigiedutylost",

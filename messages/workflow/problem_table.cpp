@@ -65,6 +65,10 @@ constexpr ProblemText phone{"Phone the hospital. The duty screen has the details
                             "Appelez l’hôpital. Le détail figure sur l’écran de garde."};
 constexpr ProblemText staff{"Phone the staff on the roster, or call in others.",
                             "Appelez les médecins du planning, ou des renforts."};
+constexpr ProblemText reader{"Phone its reader, or take the exam over on the duty screen.",
+                             "Appelez son lecteur, ou retirez-lui l’examen sur l’écran de garde."};
+constexpr ProblemText decide{"Open the duty screen: the exam's row offers the action.",
+                             "Ouvrez l’écran de garde : la ligne de l’examen propose l’action."};
 constexpr ProblemText duty{"Have another duty head take the duty.",
                            "Faites prendre la garde par un autre chef de garde."};
 constexpr ProblemText monitoring{

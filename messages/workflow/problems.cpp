@@ -31,6 +31,8 @@ std::string clock_offset_text(Millis ahead) {
          (ahead > 0_ms ? " ahead of" : " behind");
 }
 
+/// Only where the waits are unknown: for a node of an earlier release, and for the summary of
+/// another centre's local room.
 bool waits_too_long(Urgency urgency, Millis wait, Millis p1_max) {
   return urgency <= Urgency::p1 && wait > (urgency == Urgency::p0 ? 5_min : p1_max);
 }
@@ -170,7 +172,7 @@ struct ProblemSearch {
   }
 
   /// Every centre's row has the waits of the whole federation, and one in service has them fresh.
-  void check_staff() {
+  void check_staff(bool has_waits) {
     if (status.sites.empty()) return;
     const replies::CentreStatus* room = &status.sites.front();
     std::uint32_t readers = 0;
@@ -180,22 +182,33 @@ struct ProblemSearch {
       readers += row.readers;
     }
     for (const auto& [urgency, wait] : room->oldest_wait_ms) {
-      if (waits_too_long(urgency, wait, 15_min)) add_wait(exam_waits, urgency, wait);
+      if (!has_waits && waits_too_long(urgency, wait, 15_min)) add_wait(exam_waits, urgency, wait);
       if (wait > 1_min && readers == 0 && is_in_service(*room)) add_at(nobody_reads, {});
     }
     for (const auto& [urgency, wait] : room->oldest_request_ms) {
-      if (waits_too_long(urgency, wait, 10_min)) add_wait(request_waits, urgency, wait);
+      if (!has_waits && waits_too_long(urgency, wait, 10_min))
+        add_wait(request_waits, urgency, wait);
     }
     const UtcTime lost = status.duty.lost_since;
     if (lost && now - lost > duty_lost_max) add(duty_lost, {}, {}, {}).since = lost;
   }
 
+  /// @param centre Whose local room has them; empty: the shared room.
+  void check_waits(const std::vector<replies::WaitGroup>& groups, const std::string& centre) {
+    for (const replies::WaitGroup& group : groups) {
+      if (group.stage != replies::WaitStage::pager) continue;
+      const ProblemKind kind = problem_kind(group.problem);
+      add_wait(kind == unrecognised ? task_waits : kind, group.urgency, now - group.since, centre);
+    }
+  }
+
   /// Any other change of side is shown to the technologist or reader before the report.
-  void check_outstanding(const replies::Outstanding& row) {
+  void check_outstanding(const replies::Outstanding& row, bool has_local_waits) {
     using enum replies::OutstandingKind;
     if (row.kind == side_after_report || row.kind == side_stored)
       add_hospital(side_unacknowledged, row, row.site, {});
     if (row.kind == resend) add_hospital(resend_needed, row, row.site, row.site);
+    if (has_local_waits && row.site == status.served_by) return;
     const Millis wait = now - row.since;
     if (row.kind == local_wait && row.urgency && waits_too_long(*row.urgency, wait, 10_min))
       add_wait(exam_waits, *row.urgency, wait, row.site);
@@ -274,11 +287,18 @@ std::vector<replies::Problem> problems(const ProblemFacts& facts, Language langu
   for (const auto& row : status.sites) search.check_centre(row);
   search.check_clocks();
   search.check_dates();
-  search.check_staff();
-  for (const auto& row : status.outstanding) search.check_outstanding(row);
+  const auto& local = facts.local_incidents;
+  const bool has_waits = facts.incidents && facts.incidents->waits,
+             has_local_waits = local && local->waits;
+  search.check_staff(has_waits);
+  if (has_waits) search.check_waits(*facts.incidents->waits, {});
+  if (has_local_waits) search.check_waits(*local->waits, status.served_by);
+  for (const auto& row : status.outstanding) search.check_outstanding(row, has_local_waits);
   if (!facts.incidents) search.add_at(ProblemKind::list_incomplete, status.served_by);
   if (facts.incidents) search.check_incidents(*facts.incidents);
-  for (const auto& row : facts.local_deliveries) search.check_delivery(row, status.served_by);
+  if (local) {
+    for (const auto& row : local->deliveries) search.check_delivery(row, status.served_by);
+  }
   order_problems(search.found);
   return std::move(search.found);
 }

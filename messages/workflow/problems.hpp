@@ -26,7 +26,7 @@ struct ProblemFacts {
   replies::Status status;
   std::optional<replies::Incidents> incidents;  ///< nothing: the query has failed
   UtcTime now;
-  std::vector<replies::DeliveryIncident> local_deliveries = {};  ///< of `served_by`'s local room
+  std::optional<replies::Incidents> local_incidents = {};  ///< of `served_by`'s local room
 };
 
 /// Most severe first. Never empty if the node is out of service or `incidents` is missing.

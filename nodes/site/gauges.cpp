@@ -159,6 +159,32 @@ void set_outstanding(const presentation::ProblemFacts& facts, telemetry::RoomMet
   metrics.outstanding.set(std::move(ages));
 }
 
+void add_due_waits(const std::optional<replies::Incidents>& incidents, const char* room,
+                   telemetry::GaugeSet::Values& counts) {
+  if (!incidents || !incidents->waits) return;
+  const auto add = [&](const std::string& wait, Urgency urgency, replies::WaitStage stage,
+                       std::uint32_t count) {
+    counts[{{"room", room},
+            {"stage", std::string(name_of(stage))},
+            {"urgency", std::string(name_of(urgency))},
+            {"wait", wait}}] += count;
+  };
+  // By these zeros, alert rules tell a queue with nothing due from a node of an earlier release.
+  for (const char* queue : {"regulator", "reader"}) {
+    for (int u = 0; u < urgency_count; ++u)
+      add(queue, static_cast<Urgency>(u), replies::WaitStage::duty_head, 0);
+  }
+  for (const replies::WaitGroup& group : *incidents->waits)
+    add(group.wait, group.urgency, group.stage, group.count);
+}
+
+void set_due_waits(const presentation::ProblemFacts& facts, telemetry::RoomMetrics& metrics) {
+  telemetry::GaugeSet::Values counts;
+  add_due_waits(facts.incidents, "shared", counts);
+  add_due_waits(facts.local_incidents, "local", counts);
+  metrics.waits_due.set(std::move(counts));
+}
+
 /// A node that is out of service cannot judge the other centres.
 void set_problems(const presentation::ProblemFacts& facts, telemetry::ServiceMetrics& metrics) {
   const replies::Status& status = facts.status;
@@ -292,9 +318,10 @@ void set_gauges(const actors::Host& host, const actors::Host* local, actors::Now
   presentation::ProblemFacts facts{actors::node_status(host.node(), now),
                                    actors::node_incidents(host.node(), now), host.utc(now)};
   facts.status.outstanding = actors::outstanding(host.node(), now);
-  if (local) facts.local_deliveries = actors::node_incidents(local->node(), now).deliveries;
+  if (local) facts.local_incidents = actors::node_incidents(local->node(), now);
   set_hospitals(*facts.incidents, metrics.room);
   set_outstanding(facts, metrics.room);
+  set_due_waits(facts, metrics.room);
   set_problems(facts, metrics.service);
   set_known_scopes(host.node().health.is_settled(), facts.status, metrics.service);
   set_local_room(host, local, now, metrics.local_room);

@@ -90,7 +90,7 @@ struct ServiceMetrics : MetricGroup {
 };
 
 /// local_room_*: the room of a centre that works alone. Of the other metrics, only
-/// RoomMetrics::urgent_undelivered counts its exams.
+/// RoomMetrics::urgent_undelivered and RoomMetrics::waits_due count its exams.
 struct LocalRoomMetrics : MetricGroup {
   using MetricGroup::MetricGroup;
   Labelled<Gauge> phase =
@@ -280,6 +280,8 @@ struct RoomMetrics : MetricGroup {
   /// By establishment, feed, phone and reason.
   GaugeSet link_incidents{metrics_, "vigie_hospital_link_incident",
                           "1 while an HL7 link fails, or its hospital's certificate expires soon"};
+  /// By room, stage, urgency and wait.
+  GaugeSet waits_due{metrics_, "vigie_waits_due", "Waits that are due and not deferred"};
   /// By centre, establishment, kind, phone and urgency.
   GaugeSet outstanding{
       metrics_, "vigie_outstanding_seconds",

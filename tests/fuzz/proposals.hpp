@@ -350,6 +350,12 @@ class Proposals {
     if (number == Command(AcceptInvitation{}).index()) return AcceptInvitation{{1}, {2}};
     if (number == Command(RecordDose{}).index()) return RecordDose{ref(), reason()};
     if (number == Command(AckReport{}).index()) return AckReport{ref(), {in_.byte()}};
+    if (number == Command(AckInstructions{}).index())
+      return AckInstructions{ref(), in_.byte() % 4u, in_.chance(50)};
+    if (number == Command(RecordCall{}).index())
+      return RecordCall{exam(), reason(), in_.byte() % 4u};
+    if (number == Command(DeferWait{}).index())
+      return DeferWait{exam(), reason(), in_.byte(), reason()};
     if (number == Command(NotifySender{}).index())
       return NotifySender{exam(), feed_name(request().establishment)};
     if (number == Command(NoteLinks{}).index()) {

@@ -231,25 +231,17 @@ class WorkflowProposals : private Proposals {
 
   Command recent_command() {
     using enum CommandNumber;
-    constexpr CommandNumber numbers[] = {note_study,
-                                         note_study,
-                                         note_study,
-                                         settle_study,
-                                         note_finding,
-                                         post_message,
-                                         read_messages,
-                                         forget,
-                                         publish_roster,
-                                         set_objection,
-                                         note_refused_message,
-                                         remember,
-                                         note_refused_order,
-                                         clear_refused_orders,
-                                         record_dose,
-                                         notify_sender,
-                                         note_links,
-                                         amend_closed,
-                                         ack_report};
+    constexpr CommandNumber numbers[] = {note_study,           note_study,
+                                         note_study,           settle_study,
+                                         note_finding,         post_message,
+                                         read_messages,        forget,
+                                         publish_roster,       set_objection,
+                                         note_refused_message, remember,
+                                         note_refused_order,   clear_refused_orders,
+                                         record_dose,          notify_sender,
+                                         note_links,           amend_closed,
+                                         ack_report,           ack_instructions,
+                                         record_call,          defer_wait};
     return numbered_command(static_cast<std::uint16_t>(numbers[in_.below(std::size(numbers))]));
   }
 

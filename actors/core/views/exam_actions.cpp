@@ -9,6 +9,7 @@
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/confinement.hpp"
 #include "actors/core/room/rules/reports.hpp"
+#include "actors/core/views/waits.hpp"
 
 namespace vigie::views {
 namespace {
@@ -41,7 +42,9 @@ struct Trial {
   }
   /// The options of one action are added in a row.
   void add(ActionName name, std::string_view option, const auto& command) {
-    if (!passes(command)) return;
+    if (passes(command)) offer(name, option);
+  }
+  void offer(ActionName name, std::string_view option) {
     if (actions.empty() || actions.back().name != name) actions.push_back({name});
     actions.back().options.emplace_back(option);
   }
@@ -154,6 +157,14 @@ void try_reports(Trial& t) {
   t.add(resend_report, ResendReport{t.id, {}, typed});
 }
 
+void try_follow_up(Trial& t) {
+  t.add(ActionName::ack_instructions, AckInstructions{t.ref});
+  t.add(ActionName::record_call, RecordCall{t.id, typed});
+  if (!t.passes(DeferWait{t.id, typed, 1, typed})) return;
+  for (const Wait& wait : waits_of(t.exam, t.ctx.directory().rules))
+    t.offer(ActionName::defer_wait, wait.name());
+}
+
 void try_archived(Trial& t) {
   if (!room::check_reopening(t.ctx.state, t.id)) return;
   t.add(ActionName::reopen, Reopen{t.id, typed});
@@ -166,7 +177,8 @@ void hide_clinical(Trial& t) {
   using enum ActionName;
   const PostMessage message{t.id, {unused_id}, Role::regulator, typed};
   std::erase_if(t.actions, [&](const replies::CheckedAction& action) {
-    constexpr ActionName clinical[] = {ask_info, post_message, read_messages, adopt_late};
+    constexpr ActionName clinical[] = {ask_info,         post_message, read_messages, adopt_late,
+                                       ack_instructions, record_call,  defer_wait};
     return std::ranges::count(clinical, action.name) > 0 ||
            (action.name == provide_info && t.exam.state != ExamState::needs_info);
   });
@@ -182,7 +194,7 @@ std::optional<replies::CheckedActions> checked_actions(const View& v, const Exam
   Trial t(v, exam, viewer.person, viewer.acts_as);
   if (v.state.exams().find(exam.id)) {
     for (const auto group :
-         {try_regulation, try_acquisition, try_steering, try_reading, try_reports})
+         {try_regulation, try_acquisition, try_steering, try_reading, try_reports, try_follow_up})
       group(t);
   } else {
     try_archived(t);
@@ -194,7 +206,8 @@ std::optional<replies::CheckedActions> checked_actions(const View& v, const Exam
       t.add(ActionName::keep_late, std::to_string(late.id.value), SettleLate{t.id, late.id, false});
   }
   if (disclosure != Disclosure::clinical) hide_clinical(t);
-  return replies::CheckedActions{t.ctx.level().value, std::move(t.actions)};
+  return replies::CheckedActions{t.ctx.level().value, std::move(t.actions),
+                                 room::deferral_minutes_max(exam)};
 }
 
 void add_duty_choices(const View& v, const Exam& exam, const Viewer& viewer,

@@ -10,6 +10,7 @@
 #include "actors/core/views/exam_actions.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/released_facts.hpp"
+#include "actors/core/views/waits_view.hpp"
 #include "messages/types/base/limits.hpp"
 #include "messages/types/exam_number.hpp"
 
@@ -114,6 +115,7 @@ Choice choice_of(const View& v, const std::string& filter, const Viewer& viewer)
   }
   if (filter == "open") return [](const ExamBrief& e) { return e.awaits_report; };
   if (filter == "late") return room::late_filter(v.state, v.directory, v.now);
+  if (filter == "due") return due_filter(v, viewer);
   if (filter == "tasks") return [](const ExamBrief& e) { return e.has_task || e.is_cancel_asked; };
   return with_words(v, filter);
 }

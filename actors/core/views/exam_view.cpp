@@ -12,6 +12,7 @@
 #include "actors/core/views/exam_actions.hpp"
 #include "actors/core/views/released_facts.hpp"
 #include "actors/core/views/studies_view.hpp"
+#include "actors/core/views/waits_view.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/reports/cda.hpp"
@@ -265,9 +266,7 @@ void add_checklist(const View& v, const Exam& e, replies::ExamDetail& row) {
   }
 }
 
-}  // namespace
-
-replies::ExamRow exam_row(const View& v, const Exam& e) {
+replies::ExamRow row_of(const View& v, const Exam& e, Extent extent) {
   const bool waits = e.state == ExamState::ready || e.state == ExamState::offered;
   replies::ExamRow row;
   row.exam = exam_number(v.directory, e.id);
@@ -296,6 +295,7 @@ replies::ExamRow exam_row(const View& v, const Exam& e) {
     row.purpose = e.purpose;
   }
   row.tasks = tasks_of(v, e);
+  add_follow_up(v, e, extent, row);
   row.flags = replies::flag_names(e.flags);
   row.unread_messages = unread_counts(e);
   row.outdated_report = has_outdated_report(e);
@@ -312,6 +312,10 @@ replies::ExamRow exam_row(const View& v, const Exam& e) {
   row.shared_exam = e.local.shared ? exam_number(v.directory, e.local.shared) : std::string();
   return row;
 }
+
+}  // namespace
+
+replies::ExamRow exam_row(const View& v, const Exam& e) { return row_of(v, e, Extent::list_row); }
 
 replies::DeliveryRow delivery_row(const View& v, const Exam& e, const Delivery& d) {
   using enum replies::DeliveryStatus;
@@ -331,7 +335,7 @@ replies::DeliveryRow delivery_row(const View& v, const Exam& e, const Delivery& 
 
 replies::ExamDetail exam_detail(const View& v, const Exam& e) {
   replies::ExamDetail row;
-  static_cast<replies::ExamRow&>(row) = exam_row(v, e);
+  static_cast<replies::ExamRow&>(row) = row_of(v, e, Extent::details);
   row.age_class = e.request.age_class;
   row.sealed = e.request.sealed;
   row.answers = e.answers;
@@ -351,6 +355,7 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e) {
   row.generation = e.generation;
   row.message_id = e.message_id;
   row.images = e.images;
+  row.images_complete = e.request.images_complete;
   row.studies = e.request.studies;
   row.accessions = e.request.accessions;
   row.priors = prior_uids(e);
@@ -422,7 +427,10 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e, const Viewer& view
   }
   if (disclosure != Disclosure::clinical) {
     const bool keeps_key = exam.checklist && v.directory.rules.need_to_know;
+    const auto critical = exam.critical_result;
     withhold_from(viewer, v.directory, exam);
+    if (critical && v.directory.rules.need_to_know)
+      exam.critical_result.emplace().settled = critical->settled;
     if (keeps_key) exam.checklist.emplace();
     for (replies::DeliveryRow& delivery : exam.deliveries) {
       delivery.detail = std::string(delivery_code(delivery.detail));

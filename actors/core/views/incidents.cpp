@@ -9,6 +9,7 @@
 #include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/feeds_view.hpp"
 #include "actors/core/views/undelivered.hpp"
+#include "actors/core/views/waits_view.hpp"
 #include "messages/types/base/limits.hpp"
 #include "messages/types/exam_number.hpp"
 
@@ -220,6 +221,7 @@ replies::Incidents incidents(const View& v) {
   for (const Undelivered& one : undelivered(v.state, unacknowledged))
     add_undelivered(reply, v, one, listed);
   for (const Memo* memo : v.state.memos_of(MemoKind::refused_order)) add_refused(reply, v, *memo);
+  reply.waits = due_waits(v);
   reply.links = link_incidents(v);
   reply.parked = parked_rows(v);
   reply.kept = unforwarded_rows(v);
@@ -234,7 +236,10 @@ Result<replies::Incidents> incidents(const View& v, const Viewer& viewer,
   if (own && !viewer.roles.contains(Role::assistant)) return Error{Errc::unauthorised, {}};
   replies::Incidents reply = incidents(v);
   add_waiting_exams(reply, v, own);
-  if (own) reply = incidents_of(v.establishment(own), reply);
+  if (own) {
+    reply = incidents_of(v.establishment(own), reply);
+    reply.waits = due_waits(v, own);
+  }
   for (replies::DeliveryIncident& row : reply.deliveries) {
     const std::string code(delivery_code(row.detail));
     if (code == row.detail) continue;

@@ -225,6 +225,12 @@ REASON(152, report_withdrawn,
        "the report is withdrawn: only a correction with the whole text can follow",
        "le compte rendu est retiré : seule une rectification complète peut le remplacer")
 REASON(153, no_images, "the exam has no image to read", "l'examen n'a aucune image à lire")
+REASON(159, deferral_length, "this exam's waits can be deferred by 1 to %1 minutes",
+       "pour cet examen, le report est de 1 à %1 minutes")
+REASON(160, no_such_wait, "the exam has no wait named %1",
+       "l'examen n'a pas d'attente nommée %1")
+REASON(161, callee_size, "say who answered the call, in 1 to 128 bytes",
+       "indiquez qui a répondu, en 1 à 128 octets")
 REASON(154, no_radiation, "this modality has no radiation dose",
        "cette modalité n'a pas de dose de rayonnement")
 REASON(155, dose_only, "the dose is recorded, and the exam still waits for its images",

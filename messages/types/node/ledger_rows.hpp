@@ -31,6 +31,10 @@ inline bool has_result_row(const Exam& exam) {
   return !std::ranges::all_of(exam.deliveries, &Delivery::is_notice);
 }
 
+inline bool is_missing_report(const Delivery& row) {
+  return row.has_report() && row.state != DeliveryState::acked;
+}
+
 /// The exam is not DELIVERED before this row is acknowledged.
 inline bool is_awaited(const Delivery& row) {
   return !row.is_notice() || row.kind() == DeliveryKind::chart_withdrawal;

@@ -97,7 +97,7 @@ COMMAND(ChangeSite, change_site, nothing, (administrator, node),
         "adds, readmits, promotes or removes a centre; the leader then changes the membership one step at a time",
         "")
 COMMAND(ReviseProtocol, revise_protocol, exam_reason, (regulator),
-        "changes the protocol before acquisition; the new version must be acknowledged",
+        "changes the protocol before acquisition, or while more images are awaited; the new version must be acknowledged",
         "protocole révisé")
 COMMAND(AckProtocol, ack_protocol, own_exam, (technologist, assistant, gateway, node),
         "acknowledges a version of the protocol",
@@ -130,7 +130,7 @@ COMMAND(AnswerCancel, answer_cancel, exam_reason, (regulator, reader, duty_head)
         "grants or refuses a cancellation after acquisition began; a regulator can only while the exam has no reader",
         "")
 COMMAND(TellResult, tell_result, exam, (reader, regulator, duty_head),
-        "records that a result was communicated orally; a reader can only for their own exam",
+        "records that a result was communicated orally, which settles a critical result; a reader can only for their own exam",
         "résultat dit de vive voix, noté")
 COMMAND(ReviseReport, revise_report, exam, (reader, duty_head),
         "adds an addendum, correction or withdrawal as the report's next version; the duty head can only withdraw",
@@ -282,5 +282,14 @@ COMMAND(AmendClosed, amend_closed, nothing, (node),
         "reopens a closed exam to follow a merge or move of its patient",
         "")
 COMMAND(AckReport, ack_report, own_exam, (requester, technologist, gateway),
-        "records that a hospital without recipients has opened a version of the report",
+        "records that the hospital has opened a version of the report that no feed has acknowledged",
         "compte rendu ouvert")
+COMMAND(AckInstructions, ack_instructions, own_exam, (requester, technologist),
+        "records that the hospital has opened or acknowledged the instructions to the sender's role",
+        "consignes vues")
+COMMAND(RecordCall, record_call, exam, (assistant, regulator, reader, duty_head),
+        "records that the pending instructions were phoned to the hospital; a reader can only for their own exam",
+        "appel noté")
+COMMAND(DeferWait, defer_wait, exam_reason, (assistant, regulator, reader, duty_head),
+        "postpones the escalation of a wait for a bounded time; a reader can only for their own exam",
+        "alerte reportée")

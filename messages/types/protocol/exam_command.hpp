@@ -45,6 +45,28 @@ struct AckReport {
   ReportVersion version;
   bool operator==(const AckReport&) const = default;
 };
+/// The sender has seen the instructions that are addressed to their role (T57).
+struct AckInstructions {
+  ExamRef exam;
+  std::uint32_t through = 0;  ///< Instruction::number of the newest that was shown; 0: all
+  bool only_opened = false;   ///< they were displayed, and the person has confirmed nothing
+  bool operator==(const AckInstructions&) const = default;
+};
+/// The sender has phoned the protocol and the pending instructions to the hospital (T57).
+struct RecordCall {
+  ExamId exam;
+  std::string to;
+  std::uint32_t through = 0;  ///< as in AckInstructions
+  bool operator==(const RecordCall&) const = default;
+};
+/// Postpones the escalation of one of the exam's waits (T58).
+struct DeferWait {
+  ExamId exam;
+  std::string wait;
+  std::uint32_t minutes = 0;
+  std::string reason;
+  bool operator==(const DeferWait&) const = default;
+};
 /// The technologist or reader who has the exam has seen a change that came after the protocol.
 /// It repeats the values that were shown, so it cannot acknowledge a later change.
 struct AckChange {

@@ -1,5 +1,6 @@
 #include "nodes/board/exams/annotations.hpp"
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
@@ -30,8 +31,14 @@ void annotate_row(const ExamAnnotator& asker, replies::ExamRow& row,
     row.unread = presentation::unread_count(row, role);
     row.alert = alert_name(details ? presentation::exam_alert(*details, role)
                                    : presentation::exam_alert(row, role));
+    for (replies::WaitRow& wait : row.waits)
+      wait.alert = alert_name(presentation::wait_alert(row, wait, role));
     for (replies::TaskRow& task : row.tasks) {
-      task.alert = alert_name(presentation::task_alert(task, row.urgency, role));
+      const auto alert = presentation::task_alert(task, row.urgency, role);
+      const bool is_deferred = std::ranges::any_of(row.waits, [&](const replies::WaitRow& wait) {
+        return wait.deferred_until && wait.wait == name_of(task.task);
+      });
+      task.alert = alert_name(is_deferred ? std::min(alert, presentation::Alert::notice) : alert);
       task.may_close = may_close(role, task.owner);
     }
   }

@@ -41,8 +41,7 @@ void add_incidents(const Call& call, const presentation::ProblemFacts& known,
     presentation::ProblemFacts facts = known;
     const auto got = replies::parse<replies::Incidents>(reply.code == Errc::ok ? reply.json : "");
     const bool is_shared = room == client::RoomKind::shared;
-    if (is_shared) facts.incidents = got;
-    if (!is_shared && got) facts.local_deliveries = got->deliveries;
+    (is_shared ? facts.incidents : facts.local_incidents) = got;
     if (!is_shared || facts.status.local_room.exams == 0) return answer_problems(resumed, facts);
     add_incidents(resumed, facts, client::RoomKind::local);
   };

@@ -301,6 +301,9 @@ inline std::vector<Command> commands() {
                   {{4}, {5}, LinkFault::refusing, {6}, true}}}},
       AmendClosed{exam, {request(), "MSG-3"}, "record", {9}},
       AckReport{exam_ref(), {2}},
+      AckInstructions{exam_ref(), 3, true},
+      RecordCall{exam, "manipulateur", 3},
+      DeferWait{exam, "scan", 20, "scanner occupé"},
   };
 }
 

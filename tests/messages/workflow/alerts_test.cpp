@@ -22,11 +22,11 @@ Alert alert_of(const Event& event, Role role) { return EventAlerts(role, user).t
 
 TEST(Alerts, TheDutyHeadSeesEveryHoldButAnAnnouncement) {
   Event held = event_about_exam(EventKind::exam_held, "3");
-  EXPECT_EQ(alert_of(held, Role::duty_head), Alert::chime) << "a reminder";
+  EXPECT_EQ(alert_of(held, Role::duty_head), Alert::notice) << "its wait sounds";
   held.by = colleague;
   EXPECT_EQ(alert_of(held, Role::duty_head), Alert::notice);
   held.urgency = Urgency::p1;
-  EXPECT_EQ(alert_of(held, Role::duty_head), Alert::chime);
+  EXPECT_EQ(alert_of(held, Role::duty_head), Alert::notice);
   held.by = user;
   EXPECT_EQ(alert_of(held, Role::duty_head), Alert::notice) << "the user's own action";
   held.text = "announced";

@@ -48,7 +48,7 @@ TEST_F(ProblemListTest, EachHospitalHasOneRowWithItsPhoneAndOldestReportButNoPat
   facts.incidents->deliveries = {report("gap", Urgency::p2, 6_min),
                                  report("dax", Urgency::p2, 11_min),
                                  report("gap", Urgency::p3, 20_min)};
-  facts.local_deliveries = {report("gap", Urgency::p0, 1_min)};
+  facts.local_incidents.emplace().deliveries = {report("gap", Urgency::p0, 1_min)};
   ASSERT_EQ(listed(),
             "urgent_undelivered gap lyon;report_undelivered gap federation;report_undelivered dax "
             "federation;");

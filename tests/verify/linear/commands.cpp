@@ -62,6 +62,9 @@ std::vector<Role> roles_for(const Command& command) {
   }
   if (name == "revise_report") return {R::reader, R::duty_head};
   if (name == "ack_report") return {R::requester, R::technologist, R::gateway};
+  if (name == "ack_instructions") return {R::requester, R::technologist};
+  if (name == "record_call" || name == "defer_wait")
+    return {R::assistant, R::regulator, R::reader, R::duty_head};
   if (name == "ack_critical") {
     return {R::requester, R::technologist, R::gateway, R::assistant, R::regulator};
   }

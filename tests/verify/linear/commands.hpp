@@ -98,6 +98,9 @@ struct Commands {
   void operator()(const NotifySender&) { out.predicted = false; }
   void operator()(const NoteLinks&) { out.predicted = false; }
   void operator()(const AckReport&) { out.predicted = false; }
+  void operator()(const AckInstructions&) { out.predicted = false; }
+  void operator()(const RecordCall&) { out.predicted = false; }
+  void operator()(const DeferWait&) { out.predicted = false; }
   void operator()(const AmendClosed& c) { stop_following(c.exam); }
   void operator()(const NoteRefusedOrder&) { out.predicted = false; }
   void operator()(const ClearRefusedOrders&) { out.predicted = false; }

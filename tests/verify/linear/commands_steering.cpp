@@ -67,7 +67,11 @@ void Commands::operator()(const ReviseProtocol& c) {
   Exam* exam = named(c.exam);
   if (!exam) return;
   reasoned(c.reason);
-  state(*exam, bit(S::protocolled), {E::wrong_state});
+  // Also while more images are awaited, which the model does not tell from a first acquisition.
+  const States revisable =
+      m.level_ >= Level{12} ? bits(S::protocolled, S::acquiring) : bit(S::protocolled);
+  state(*exam, revisable, {E::wrong_state});
+  may((exam->may & bit(S::acquiring)) != 0, {E::wrong_state});
   const Protocol* protocol = m.directory_.protocol(c.protocol);
   must(protocol, {E::unknown_protocol});
   exam->has_late_text = false;  // the next protocol may not inject
@@ -76,7 +80,8 @@ void Commands::operator()(const ReviseProtocol& c) {
   exam->protocol = *protocol;
   ++exam->protocols;
   if (protocol->vital) m.set_urgency(c.exam, *exam, Urgency::p0, true);
-  set(c.exam, *exam, bit(S::protocolled));
+  set(c.exam, *exam,
+      static_cast<States>((exam->may & revisable) != 0 ? exam->may & revisable : revisable));
 }
 
 void Commands::operator()(const AckProtocol& c) {

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/late_text.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/notices.hpp"
@@ -357,6 +358,7 @@ void join_exam(Context& ctx, Exam& exam, const Arrival& arrival) {
   warn_of_wrong_study(ctx, exam, arrival);
   join_ending(ctx, exam, arrival);
   end_claim(ctx, exam);
+  if (!is_in_doubt) join_instructions(ctx, exam, local);
   const bool waits_for_images =
       exam.state == ExamState::protocolled || exam.state == ExamState::acquiring;
   if (waits_for_images && exam.request.images_complete) make_ready(ctx, exam);

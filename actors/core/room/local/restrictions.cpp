@@ -22,7 +22,7 @@ CommandNumber command_number(const Context& ctx) {
 bool decides_nothing(CommandNumber number) {
   using enum CommandNumber;
   return number == attach || number == claim || number == release_claim || number == post_message ||
-         number == read_messages || number == tell_result;
+         number == read_messages || number == tell_result || number == record_call;
 }
 
 }  // namespace

@@ -39,6 +39,7 @@ Refusal check(const Attempt& ctx, const Accept& command);
 Refusal check(const Attempt& ctx, const AcceptOffer& command);
 Refusal check(const Attempt& ctx, const AckChange& command);
 Refusal check(const Attempt& ctx, const AckCritical& command);
+Refusal check(const Attempt& ctx, const AckInstructions& command);
 Refusal check(const Attempt& ctx, const AckProtocol& command);
 Refusal check(const Attempt& ctx, const AckReport& command);
 Refusal check(const Attempt& ctx, const AcquisitionComplete& command);
@@ -51,6 +52,7 @@ Refusal check(const Attempt& ctx, const Cancel& command);
 Refusal check(const Attempt& ctx, const Claim& command);
 Refusal check(const Attempt& ctx, const CloseTask& command);
 Refusal check(const Attempt& ctx, const DeclineOffer& command);
+Refusal check(const Attempt& ctx, const DeferWait& command);
 Refusal check(const Attempt& ctx, const Direct& command);
 Refusal check(const Attempt& ctx, const HandOver& command);
 Refusal check(const Attempt& ctx, const Hold& command);
@@ -61,6 +63,7 @@ Refusal check(const Attempt& ctx, const PostMessage& command);
 Refusal check(const Attempt& ctx, const Preliminary& command);
 Refusal check(const Attempt& ctx, const ProvideInfo& command);
 Refusal check(const Attempt& ctx, const ReadMessages& command);
+Refusal check(const Attempt& ctx, const RecordCall& command);
 Refusal check(const Attempt& ctx, const RecordDose& command);
 Refusal check(const Attempt& ctx, const Refuse& command);
 Refusal check(const Attempt& ctx, const Release& command);
@@ -90,6 +93,10 @@ Refusal check_read_here(const Attempt& ctx, const Exam& exam, bool is_shared);
 
 /// The hospital has not answered a question, whatever the exam's state is by now.
 bool is_asked(const State& state, const Exam& exam);
+/// The sender is a reader who has not had the exam, nor written a text for it.
+bool is_uninvolved_reader(const Attempt& ctx, const Exam& exam);
+/// T58: the longest deferral of the exam's waits.
+std::uint32_t deferral_minutes_max(const Exam& exam);
 /// R1: the sessions are the same, or regulate at the same post of a centre.
 bool is_one_unit(const State& state, SessionId a, SessionId b);
 /// T21: a Cancel only asks for the cancellation.

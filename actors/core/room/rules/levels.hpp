@@ -33,12 +33,13 @@ constexpr bool closes_every_task(Level level) { return level >= Level{2}; }
 inline std::uint16_t unknown_before(Level level, const Command& command) {
   using enum CommandNumber;
   const auto number = static_cast<CommandNumber>(command.index());
-  const Level needed = number >= record_dose   ? Level{11}
-                       : number >= remember    ? Level{10}
-                       : number >= ack_change  ? Level{9}
-                       : number >= rotate_key  ? Level{7}
-                       : number >= file_report ? Level{3}
-                                               : Level{};
+  const Level needed = number >= ack_instructions ? Level{12}
+                       : number >= record_dose    ? Level{11}
+                       : number >= remember       ? Level{10}
+                       : number >= ack_change     ? Level{9}
+                       : number >= rotate_key     ? Level{7}
+                       : number >= file_report    ? Level{3}
+                                                  : Level{};
   return level >= needed ? 0 : static_cast<std::uint16_t>(number);
 }
 /// A door files what its readers wrote while nobody led.
@@ -283,10 +284,18 @@ constexpr bool keeps_protocol_details(Level level) { return level >= Level{11}; 
 /// A call or form that arrived before an outage was detected is also checked for duplicates.
 constexpr bool finds_twins_before_cut(Level level) { return level >= Level{11}; }
 
-// Level 12.
+// Level 12 also knows the commands from `ack_instructions` on (unknown_before()).
 
 /// A request without a modality is not joined to an announced ultrasound, whose modality it would
 /// take into the waiting room (T2).
 constexpr bool refuses_joined_ultrasound(Level level) { return level >= Level{12}; }
+/// An instruction to a hospital is acknowledged by its feed, opened on its screen, or phoned (T57).
+constexpr bool tracks_instructions(Level level) { return level >= Level{12}; }
+/// A report that a feed does not acknowledge is phoned by the deadline of an unopened one (T53).
+constexpr bool phones_every_missing_report(Level level) { return level >= Level{12}; }
+/// A recorded call to the doctor settles a critical result (T25).
+constexpr bool settles_critical_by_call(Level level) { return level >= Level{12}; }
+/// A protocol can be revised while a reader waits for more images (T8).
+constexpr bool revises_for_more_images(Level level) { return level >= Level{12}; }
 
 }  // namespace vigie::room::levels

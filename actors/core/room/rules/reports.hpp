@@ -56,5 +56,7 @@ void add_version(Context& ctx, Exam& exam, Report report);
 Answer keep_late(Context& ctx, Exam& exam, Report report);
 /// Requires the hospital's acknowledgement if `report` has a critical result.
 void raise_critical(Context& ctx, Exam& exam, const Report& report);
+/// T53: sets the time by which the newest version is phoned, unless the hospital has it by then.
+void await_opening(Context& ctx, Exam& exam);
 
 }  // namespace vigie::room

@@ -45,6 +45,15 @@ template <class F, Is<Checklist> T>
 void fields(F&& f, T& x) {
   f(x.allergy, x.renal, x.implant, x.pregnancy);
 }
+template <class F, Is<Instruction> T>
+void fields(F&& f, T& x) {
+  f(x.kind, x.to, x.text, x.needs_person, x.message, x.number, x.by, x.at, x.via, x.received_by,
+    x.received_at, x.told);
+}
+template <class F, Is<Deferral> T>
+void fields(F&& f, T& x) {
+  f(x.wait, x.urgency, x.by, x.at, x.until, x.reason);
+}
 template <class F, Is<PartyIdentity> T>
 void fields(F&& f, T& x) {
   f(x.kind, x.id, x.name, x.number, x.display_name, x.phone, x.address, x.zone, x.feed);
@@ -346,7 +355,8 @@ void fields_and_tails(F& f, T& x) {
   FindingsTail<T> findings{x};
   // Append a new member here.
   f.tails(level_9, x.local, x.stops, revisions, x.unlinked_studies, held, ledger,
-          x.possible_findings, priors, findings, x.late_text, x.checklist);
+          x.possible_findings, priors, findings, x.late_text, x.checklist, x.awaits_feed,
+          x.instructions_issued, x.to_hospital, x.deferrals);
 }
 
 }  // namespace

@@ -392,6 +392,8 @@ constexpr PartyKind last_of(PartyKind) { return PartyKind::centre; }
 constexpr Modality last_of(Modality) { return Modality::other; }
 constexpr Region last_of(Region) { return Region::whole_body; }
 constexpr Side last_of(Side) { return Side::both; }
+constexpr InstructionKind last_of(InstructionKind) { return InstructionKind::more_images; }
+constexpr ReceivedVia last_of(ReceivedVia) { return ReceivedVia::phoned; }
 constexpr Injection last_of(Injection) { return Injection::yes; }
 constexpr CheckAnswer last_of(CheckAnswer) { return CheckAnswer::unknown; }
 constexpr AgeClass last_of(AgeClass) { return AgeClass::infant; }

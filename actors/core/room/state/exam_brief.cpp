@@ -20,6 +20,13 @@ bool has_had_reader(const Exam& exam) {
          std::ranges::any_of(exam.timeline, gives);
 }
 
+bool has_follow_up(const Exam& exam) {
+  using enum ExamFlag;
+  if (has(exam.flags, critical | late_report | cancel_asked | urgency_lowered | local)) return true;
+  return exam.open_by || exam.instructions_issued > 0 || !exam.tasks.empty() ||
+         !exam.notes.empty() || !exam.messages.empty();
+}
+
 }  // namespace
 
 ExamState shown_state(const Exam& exam) {
@@ -35,6 +42,7 @@ ExamBrief brief_of(const Exam& exam) {
   };
   return {.id = exam.id,
           .received_at = exam.received_at,
+          .ready_at = exam.ready_at,
           .deadline = exam.deadline,
           .hospital = exam.request.establishment,
           .order_hash = order_number_hash(exam.request.key.number),
@@ -57,6 +65,7 @@ ExamBrief brief_of(const Exam& exam) {
           .has_parent = exam.parent != ExamId{},
           .has_message = !exam.messages.empty(),
           .has_unacked_change = has(exam.flags, ExamFlag::unacked_change),
+          .has_follow_up = has_follow_up(exam),
           .has_assignment =
               exam.epoch != Epoch{} || exam.reader || exam.reader_session || exam.reading_site};
 }

@@ -15,6 +15,7 @@ namespace vigie::room {
 struct ExamBrief {
   ExamId id;
   FedTime received_at;
+  FedTime ready_at;
   FedTime deadline;
   EstablishmentId hospital;
   std::uint32_t order_hash = 0;       ///< order_number_hash(): other numbers may have the same
@@ -37,6 +38,9 @@ struct ExamBrief {
   bool has_parent : 1 = false;
   bool has_message : 1 = false;
   bool has_unacked_change : 1 = false;
+  /// It has notes, or may wait for more than the next step of its state. Otherwise the brief is
+  /// enough to tell what a queued or finished exam waits for.
+  bool has_follow_up : 1 = false;
   bool has_assignment : 1 =
       false;  ///< any of epoch, reader, reader_session and reading_site is set
   bool operator==(const ExamBrief&) const = default;

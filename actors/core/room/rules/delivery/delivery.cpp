@@ -2,6 +2,7 @@
 // D14).
 #include <algorithm>
 #include <string>
+#include <utility>
 
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/filing.hpp"
@@ -50,6 +51,9 @@ void report_undelivered(Context& ctx, Exam& exam, const std::string& detail) {
   if (is_open(exam)) event.session = responsible_reader(ctx.state, exam);
   open_task(ctx, exam, TaskKind::undelivered, ctx.rules().task);
   if (closing_delay(exam, ctx.rules()) < ctx.rules().close_after) return;  // an old result
+  const bool is_rejected_late = exam.state == ExamState::validated && !exam.awaits_feed;
+  if (is_rejected_late && levels::phones_every_missing_report(ctx.level()))
+    await_opening(ctx, exam);
   if (is_open(exam) || (exam.urgency <= Urgency::p1 && !is_ended_unread(exam.state))) {
     open_task(ctx, exam, TaskKind::call_hospital, ctx.rules().task);
   }
@@ -72,6 +76,7 @@ void delivered_if_complete(Context& ctx, Exam& exam) {
   if (std::ranges::none_of(exam.deliveries, is_missing))
     close_task(ctx, exam, TaskKind::undelivered);
   if (is_notice) return;
+  if (std::exchange(exam.awaits_feed, false)) exam.open_by = {};
   close_task(ctx, exam, TaskKind::call_hospital);
   if (is_open(exam)) return;
   const bool is_confirmed = !exam.local.room && !has_late_preliminary(exam);

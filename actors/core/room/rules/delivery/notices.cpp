@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/links.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 
@@ -25,6 +26,8 @@ FedTime escalation_due(const Exam& exam, const Delivery& row, const Rules& rules
 }
 
 bool needs_call(const Exam& exam, const Delivery& protocol) {
+  const Instruction* revision = find_instruction(exam, InstructionKind::protocol);
+  if (revision && revision->via > ReceivedVia::feed) return false;
   const bool is_seen = exam.protocol_acked == exam.protocol_version &&
                        has_event(exam, EventKind::protocol_acked, protocol.issued);
   return stage_of(exam) <= ExamState::acquiring && !is_seen;

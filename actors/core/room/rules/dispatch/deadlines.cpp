@@ -6,6 +6,7 @@
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/filing.hpp"
 #include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/late_text.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/notices.hpp"
@@ -83,12 +84,10 @@ bool waits_for_version(const Exam& exam) {
 FedTime undelivered_due(const Exam& exam, const Rules& rules) {
   if (waits_for_version(exam)) return exam.state_since + rules.close_after;
   if (exam.reminders == 0) return exam.state_since + rules.undelivered;
-  const auto is_missing = [](const Delivery& d) {
-    return d.has_report() && d.state != DeliveryState::acked;
-  };
   const bool lacks_result =
-      exam.former_charts.empty() || std::ranges::any_of(exam.deliveries, is_missing);
-  const bool call = lacks_result && exam.reminders == 1 && exam.urgency <= Urgency::p1;
+      exam.former_charts.empty() || std::ranges::any_of(exam.deliveries, is_missing_report);
+  const bool call =
+      !exam.awaits_feed && lacks_result && exam.reminders == 1 && exam.urgency <= Urgency::p1;
   return call ? exam.state_since + rules.undelivered_call : FedTime{};
 }
 
@@ -107,12 +106,21 @@ FedTime next_owner_due(const Exam& exam, const Rules& rules) {
 }
 
 FedTime opening_due(const Exam& exam) {
+  if (exam.awaits_feed) {
+    const bool is_missing = std::ranges::any_of(exam.deliveries, is_missing_report);
+    return is_missing && !has_task(exam, TaskKind::call_hospital) ? exam.open_by : FedTime{};
+  }
   if (!exam.open_by || exam.state != ExamState::delivered) return {};
   const bool is_covered = std::ranges::any_of(exam.tasks, is_result_call, &Task::kind) ||
                           std::ranges::any_of(exam.deliveries, [&](const Delivery& d) {
                             return next(d.version) == next_version(exam);
                           });
   return is_covered ? FedTime{} : exam.open_by;
+}
+
+FedTime instructions_due(const Exam& exam, const Rules& rules) {
+  if (exam.to_hospital.empty() || has_task(exam, TaskKind::call_technologist)) return {};
+  return first_call_due(exam, rules);
 }
 
 FedTime cancel_due(const Exam& exam, const Rules& rules) {
@@ -224,7 +232,8 @@ void close(Context& ctx, Exam& exam) {
 
 /// Only the shared room closes exams, and not before the duty head has seen what a cut has left.
 bool stays_in_room(const Exam& exam) {
-  return exam.local.room || std::ranges::any_of(exam.tasks, outlasts_exam);
+  return exam.local.room || has_pending_instruction(exam) ||
+         std::ranges::any_of(exam.tasks, outlasts_exam);
 }
 
 /// A notice that is not acknowledged keeps its exam in the room until support closes its task.
@@ -325,6 +334,7 @@ void fire(Context& ctx, ExamId id) {
   if (opening_due(exam) && exam.open_by <= ctx.at)
     open_task(ctx, exam, TaskKind::call_hospital, ctx.rules().task);
   escalate_notices(ctx, exam);
+  update_instructions(ctx, exam);
   if (exam.late_text.refer_at && exam.late_text.refer_at <= ctx.at) refer_if_unattended(ctx, exam);
   const FedTime next_owner = next_owner_due(exam, ctx.rules());
   if (next_owner && next_owner <= ctx.at) message_waits(ctx, exam);
@@ -342,7 +352,8 @@ FedTime next_due(const Exam& exam, const Directory& directory) {
   const FedTime ledger =
       earlier(next_owner_due(exam, directory.rules), notices_due(exam, directory.rules));
   const FedTime other = earlier(earlier(message_due(exam), claim_due(exam)), ledger);
-  return earlier(earlier(own, other), deadline_of(exam, directory).at);
+  const FedTime call = instructions_due(exam, directory.rules);
+  return earlier(earlier(own, other), earlier(call, deadline_of(exam, directory).at));
 }
 
 void fire_deadlines(Context& ctx, bool roster_turned) {

@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "actors/core/room/rules/context.hpp"
+#include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/late_text.hpp"
 #include "messages/types/base/utf8.hpp"
 
@@ -26,6 +27,7 @@ Refusal why_no_part(const Attempt& ctx, const Exam& exam) {
 
 /// A message to the technologist is of no use after the report.
 FedTime escalation_due(const Exam& exam, const ExamMessage& message) {
+  if (std::ranges::count(exam.to_hospital, message.id, &Instruction::message) > 0) return {};
   const bool waits = !message.is_escalated && message.to != Role::technologist &&
                      is_final(exam.state) && is_unread(exam, message);
   return waits ? std::max(message.at, exam.signed_at) + unread_message_max : FedTime{};
@@ -39,6 +41,14 @@ void notify_addressee(Context& ctx, Exam& exam, Role to) {
   const std::string addressee(name_of(to));
   record(ctx, exam, EventKind::message_posted, addressee).session = is_busy ? SessionId{} : reader;
   if (is_busy) mention(ctx, exam, EventKind::message_waiting, addressee).session = reader;
+}
+
+/// The service's message to a hospital is phoned with its other instructions, and needs no task of
+/// its own.
+void instruct_message(Context& ctx, Exam& exam, const ExamMessage& message) {
+  constexpr auto hospital = Set<Role>::of(Role::requester, Role::technologist);
+  if (hospital.contains(message.role) || !hospital.contains(message.to)) return;
+  instruct(ctx, exam, {.kind = InstructionKind::message, .to = message.to, .message = message.id});
 }
 
 bool lacks_mark(const ExamMessage& message, Role addressee, PersonId person) {
@@ -103,6 +113,7 @@ Answer on_post_message(Context& ctx, const PostMessage& command) {
   const bool is_note =
       ctx.role == Role::reader && command.to == Role::reader && exam.reader == ctx.by;
   if (is_note) exam.messages.back().read.push_back({ctx.by, ctx.at});
+  instruct_message(ctx, exam, exam.messages.back());
   notify_addressee(ctx, exam, command.to);
   const auto& all = exam.messages;
   const bool is_repeat =

@@ -4,6 +4,7 @@
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/instructions.hpp"
 
 namespace vigie::room {
 namespace {
@@ -199,6 +200,7 @@ Answer on_want_images(Context& ctx, const WantImages& command) {
     exam.imaging.is_complete = false;
   }
   enter(ctx, exam, ExamState::acquiring);
+  instruct(ctx, exam, {InstructionKind::more_images, Role::technologist, command.reason});
   Event& event = record(ctx, exam, EventKind::images_wanted, command.reason);
   event.session = session;
   event.card = card_of(exam);

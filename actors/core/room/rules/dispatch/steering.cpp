@@ -6,6 +6,7 @@
 
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/context.hpp"
+#include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 
@@ -269,6 +270,7 @@ Answer on_hold(Context& ctx, const Hold& command) {
   note(ctx, exam, EventKind::exam_held, command.reason);
   enter(ctx, exam, ExamState::held);
   record(ctx, exam, EventKind::exam_held, command.reason).session = session;
+  instruct_hold(ctx, exam, command.reason);
   if (session) next_for(ctx, session);
   return done(exam);
 }

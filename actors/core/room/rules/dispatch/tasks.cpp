@@ -6,6 +6,7 @@
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/filing.hpp"
 #include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/rules/late_text.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
@@ -77,6 +78,7 @@ void open_task(Context& ctx, Exam& exam, TaskKind kind, Millis within) {
 void close_task(Context& ctx, Exam& exam, TaskKind kind) {
   const auto at = find_task(exam.tasks, kind);
   if (at == exam.tasks.end()) return;
+  if (kind == TaskKind::call_technologist && has_overdue_instruction(ctx, exam)) return;
   exam.tasks.erase(at);
   const Concerns reviewed =
       kind == TaskKind::review_change ? std::exchange(exam.stops.unreviewed, {}) : Concerns{};
@@ -133,6 +135,7 @@ void update_derived_tasks(Context& ctx) {
     if (stale != exam->tasks.end() && exam->state_since >= stale->since) {
       close_task(ctx, ctx.state.edit_exam(id), TaskKind::stale_exam);
     }
+    if (!exam->to_hospital.empty()) update_instructions(ctx, ctx.state.edit_exam(id));
     if (levels::opens_stalled_task(ctx.level())) update_stalled_task(ctx, *exam);
     if (levels::opens_phone_task(ctx.level())) update_phone_task(ctx, *exam);
     if (levels::opens_late_report_task(ctx.level())) update_late_report_task(ctx, *exam);
@@ -161,10 +164,13 @@ Refusal check(const Attempt& ctx, const CloseTask& command) {
 
 Answer on_close_task(Context& ctx, const CloseTask& command) {
   Exam& exam = ctx.state.edit_exam(ctx.exam->id);
-  note(ctx, exam, EventKind::task_closed, command.reason);
+  const bool is_told =
+      command.task == TaskKind::critical_result && levels::settles_critical_by_call(ctx.level());
+  note(ctx, exam, is_told ? EventKind::result_told : EventKind::task_closed, command.reason);
   if (command.task == TaskKind::study_identity || command.task == TaskKind::study_offered) {
     reject_candidates(ctx, exam, command.task);
   }
+  if (command.task == TaskKind::call_technologist) receive_by_phone(ctx, exam, command.reason);
   close_task(ctx, exam, command.task);
   stop_refused(ctx, exam, command.task);
   // Who was told by phone knows it.

@@ -5,7 +5,9 @@
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/filing.hpp"
 #include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/order_changes.hpp"
 
 namespace vigie::room {
 namespace {
@@ -73,6 +75,18 @@ void open_scan_task(Context& ctx, Exam& exam, const char* cause) {
   open_task(ctx, exam, TaskKind::unapproved_scan, ctx.rules().task);
 }
 
+/// A regulator has answered every change with a new protocol. If the hospital lacks that protocol,
+/// its instruction asks for the call.
+bool is_revised_since_change(const Exam& exam) {
+  const Instruction* revision = find_instruction(exam, InstructionKind::protocol);
+  if (!revision || (revision->is_pending() && !revision->needs_person)) return false;
+  for (auto item = exam.timeline.rbegin(); item != exam.timeline.rend(); ++item) {
+    if (is_event(*item, EventKind::protocol_revised)) return true;
+    if (is_stop(*item) || is_event(*item, EventKind::text_received)) return false;
+  }
+  return false;
+}
+
 bool completes(const Exam& exam, const ImagesProgress& command) {
   const std::uint32_t expected = command.expected > 0 ? command.expected : exam.images_expected;
   return expected > 0 && std::max(exam.images, command.received) >= expected;
@@ -119,6 +133,7 @@ void note_scan(Context& ctx, Exam& exam) {
   const Refusal no = check_scan(exam);
   // Some hospitals send their order only once the exam is done.
   if (!no || exam.request.images_complete || exam.timeline.front().index == ctx.index) return;
+  if (no->reason.why == Why::change_unacked && is_revised_since_change(exam)) return;
   if (no->reason.why == Why::change_unacked && exam.late_text.is_only_change) {
     // Text alone is the regulators' work only once referred, and that task ends with the scan.
     if (exam.late_text.is_referred)

@@ -3,6 +3,7 @@
 
 #include "actors/core/room/rules/confinement.hpp"
 #include "actors/core/room/rules/context.hpp"
+#include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/late_text.hpp"
 #include "actors/core/room/rules/notices.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
@@ -162,6 +163,7 @@ Answer on_ask_info(Context& ctx, const AskInfo& command) {
   exam.claimed_until = {};
   enter(ctx, exam, ExamState::needs_info);
   record(ctx, exam, EventKind::info_requested, command.question);
+  instruct(ctx, exam, {InstructionKind::question, Role::requester, command.question});
   return done(exam);
 }
 
@@ -186,6 +188,7 @@ Answer on_provide_info(Context& ctx, const ProvideInfo& command) {
   Event& event = record(ctx, exam, EventKind::info_provided);
   event.card = card_of(exam);
   if (levels::takes_late_answers(ctx.level())) event.session = in_hand_of(exam);
+  receive_from_sender(ctx, exam, InstructionKind::question);
   add_typed_text(ctx, exam, command.text);
   return done(exam);
 }
@@ -235,6 +238,7 @@ Answer on_accept(Context& ctx, const Accept& command) {
   record_checklist(ctx, exam, command.checklist);
   record(ctx, exam, EventKind::protocol_assigned, protocol->code).card = card_of(exam);
   mark_protocol_pending(ctx, exam);
+  instruct_first_protocol(ctx, exam);
   close_task(ctx, exam, TaskKind::urgency_asked);
   if (command.revision != 0) mark_shown(exam);
   stop_if_unreviewed(ctx, exam);
@@ -252,11 +256,13 @@ void set_protocol(Context& ctx, Exam& exam, const Protocol& protocol) {
   // Where nobody acknowledges protocols, nobody waits for it.
   const Establishment* e = ctx.directory().establishment(exam.request.establishment);
   if (!e || !e->protocol_ack) exam.protocol_acked = exam.protocol_version;
-  enter(ctx, exam, ExamState::protocolled);
+  if (!awaits_more_images(exam)) enter(ctx, exam, ExamState::protocolled);
 }
 
 Refusal check(const Attempt& ctx, const ReviseProtocol& command) {
-  if (ctx.exam->state != ExamState::protocolled) {
+  const bool is_for_more_images = levels::revises_for_more_images(ctx.level()) &&
+                                  awaits_more_images(*ctx.exam) && !ctx.exam->parent;
+  if (ctx.exam->state != ExamState::protocolled && !is_for_more_images) {
     return wrong_state(*ctx.exam);
   }
   const Protocol* protocol = ctx.directory().protocol(command.protocol);
@@ -278,6 +284,7 @@ Answer on_revise_protocol(Context& ctx, const ReviseProtocol& command) {
   }
   exam.skill = protocol->skill;
   if (protocol->vital && exam.urgency != Urgency::p0) {
+    if (awaits_more_images(exam)) change_urgency(ctx, exam, Urgency::p0);
     exam.urgency = Urgency::p0;
     if (levels::notifies_urgency_changes(ctx.level())) {
       record(ctx, exam, EventKind::urgency_set, "p0").card = card_of(exam);
@@ -287,12 +294,14 @@ Answer on_revise_protocol(Context& ctx, const ReviseProtocol& command) {
   close_task(ctx, exam, TaskKind::review_change);
   ack_referred_text(ctx, exam, command.revision);
   note(ctx, exam, EventKind::protocol_revised, command.reason);
+  const std::string instructions_before = exam.instructions;
   if (levels::keeps_added_texts(ctx.level())) exam.instructions = command.instructions;
   set_protocol(ctx, exam, *protocol);
   record_checklist(ctx, exam, command.checklist);
   update_text_ack(ctx, exam);
   record(ctx, exam, EventKind::protocol_revised, protocol->code).card = card_of(exam);
   mark_protocol_pending(ctx, exam);
+  instruct_revised_protocol(ctx, exam, before, instructions_before);
   announce_unacked(ctx, exam);
   return done(exam);
 }
@@ -303,7 +312,9 @@ Refusal check(const Attempt& ctx, const AckProtocol& command) {
   if (command.version == 0 || command.version > found->protocol_version) {
     return refuse(Errc::bad_value, Why::protocol_version);
   }
-  if (command.version <= found->protocol_acked) {
+  const bool is_receipt = command.version == found->protocol_version &&
+                          would_receive(ctx, *found, InstructionKind::protocol);
+  if (command.version <= found->protocol_acked && !is_receipt) {
     return done_again(*found);
   }
   return {};
@@ -314,6 +325,7 @@ Answer on_ack_protocol(Context& ctx, const AckProtocol& command) {
   exam.protocol_acked = command.version;
   record(ctx, exam, EventKind::protocol_acked, std::to_string(command.version));
   if (exam.protocol_acked == exam.protocol_version) {
+    receive_from_sender(ctx, exam, InstructionKind::protocol);
     close_task(ctx, exam, TaskKind::call_technologist);
   }
   return done(exam);

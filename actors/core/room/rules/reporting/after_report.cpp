@@ -7,19 +7,24 @@
 namespace vigie::room {
 namespace {
 
-bool reads_or_read(const Exam& exam, PersonId person) {
-  if (exam.reader == person || exam.last_reader == person) return true;
-  return std::any_of(exam.reports.begin(), exam.reports.end(),
-                     [&](const Report& r) { return r.author == person; });
+void settle_critical(Context& ctx, Exam& exam) {
+  set_flag(exam, ExamFlag::critical, false);
+  Event& event = record(ctx, exam, EventKind::critical_acked);
+  if (levels::notifies_author(ctx.level())) event.session = responsible_reader(ctx.state, exam);
+  close_task(ctx, exam, TaskKind::critical_result);
 }
 
 }  // namespace
 
+bool is_uninvolved_reader(const Attempt& ctx, const Exam& exam) {
+  if (ctx.role != Role::reader || exam.reader == ctx.by || exam.last_reader == ctx.by) return false;
+  return std::ranges::count(exam.reports, ctx.by, &Report::author) == 0;
+}
+
 Refusal check(const Attempt& ctx, const TellResult& command) {
   if (!is_reason(command.to)) return refuse(Errc::bad_value, Why::told_size);
   if (command.text.size() > paragraph_bytes_max(ctx)) return refuse_paragraph(ctx, Why::told_size);
-  const bool may = ctx.role != Role::reader || reads_or_read(*ctx.exam, ctx.by);
-  if (!may) return refuse(Errc::not_holder);
+  if (is_uninvolved_reader(ctx, *ctx.exam)) return refuse(Errc::not_holder);
   return {};
 }
 
@@ -30,6 +35,8 @@ Answer on_tell_result(Context& ctx, const TellResult& command) {
   exam.open_by = {};
   close_task(ctx, exam, TaskKind::call_hospital);
   close_task(ctx, exam, TaskKind::phone_preliminary);
+  if (has(exam.flags, ExamFlag::critical) && levels::settles_critical_by_call(ctx.level()))
+    settle_critical(ctx, exam);
   return done(exam);
 }
 
@@ -57,11 +64,8 @@ Refusal check(const Attempt& ctx, const AckCritical&) {
 
 Answer on_ack_critical(Context& ctx, const AckCritical&) {
   Exam& exam = ctx.state.edit_exam(ctx.exam->id);
-  set_flag(exam, ExamFlag::critical, false);
   if (exam.open_by && !exam.reports.back().critical.empty()) exam.open_by = {};
-  Event& event = record(ctx, exam, EventKind::critical_acked);
-  if (levels::notifies_author(ctx.level())) event.session = responsible_reader(ctx.state, exam);
-  close_task(ctx, exam, TaskKind::critical_result);
+  settle_critical(ctx, exam);
   return done(exam);
 }
 

@@ -50,20 +50,23 @@ void drop_held_copies(Exam& exam, const Report& sent) {
   std::erase_if(exam.held_texts, is_copy);
 }
 
-/// T53. The hospital may be acting on a text that is corrected or withdrawn, so those cannot wait.
+}  // namespace
+
+/// The hospital may be acting on a text that is corrected or withdrawn, so those cannot wait.
 void await_opening(Context& ctx, Exam& exam) {
   const Rules& rules = ctx.rules();
   const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
-  if (!levels::awaits_opening(ctx.level()) || !hospital || !hospital->recipients.empty()) return;
+  if (!levels::awaits_opening(ctx.level()) || !hospital) return;
+  const bool has_feed = !hospital->recipients.empty();
+  if (has_feed && (!levels::phones_every_missing_report(ctx.level()) || is_delivered(exam))) return;
   if (rules.close_after <= rules.undelivered_call) return;  // as in replays: no time to open it
   const bool is_urgent =
       exam.urgency <= Urgency::p1 || exam.reports.back().kind > ReportKind::addendum;
   const int factor = is_urgent ? 1 : exam.urgency == Urgency::p2 ? 6 : 48;
   const FedTime due = ctx.at + std::min(rules.undelivered_call * factor, rules.close_after);
   exam.open_by = exam.open_by ? std::min(exam.open_by, due) : due;
+  exam.awaits_feed = has_feed;
 }
-
-}  // namespace
 
 ReportVersion next_version(const Exam& exam) {
   ReportVersion last;

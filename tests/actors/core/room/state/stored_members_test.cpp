@@ -100,12 +100,12 @@ struct NotJoined {
             // and its own assignment, timers and progress.
             &x.relax_step, &x.declines, &x.reminders, &x.regulator_session, &x.epoch,
             &x.reader_session, &x.last_reader, &x.reserved_for, &x.reserved_until, &x.state_since,
-            &x.claimed_until, &x.offered_until, &x.images_expected,
+            &x.claimed_until, &x.offered_until, &x.images_expected, &x.awaits_feed, &x.deferrals,
             // Rules join these, only for certain values or together with other members.
             &x.state, &x.held_from, &x.flags, &x.urgency, &x.reader, &x.excluded, &x.critical,
             &x.cancel_asked_at, &x.children, &x.tasks, &x.deliveries, &x.delivered_at, &x.local,
             &x.stops, &x.unlinked_studies, &x.held_texts, &x.former_charts, &x.dated_from,
-            &x.open_by, &x.late_text};
+            &x.open_by, &x.late_text, &x.to_hospital, &x.instructions_issued};
   }
   static Members of(const Request& x) {
     return {// A change of an order never changes these.

@@ -34,7 +34,8 @@ class LedgerRows : public ::testing::Test {
     ASSERT_EQ(night.read(p_anne).say(ReviseReport{exam, {72}, kind, "text"}).code, Errc::ok);
   }
   void revise_protocol() {
-    ASSERT_EQ(night.regulator().say(ReviseProtocol{exam, "NEURO v1", "allergy"}).code, Errc::ok);
+    ASSERT_EQ(night.regulator().say(ReviseProtocol{exam, "TDM v1", "pain", "late phase"}).code,
+              Errc::ok);
   }
   Versions pending() const {
     Versions versions;

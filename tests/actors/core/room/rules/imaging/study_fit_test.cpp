@@ -207,6 +207,7 @@ TEST_F(OrderedScan, AnOrdinaryScanWithAStudyOfDocumentsAndALatePhaseHasNoTask) {
   night.report(scan());
   night.wait(10_min);
   ASSERT_EQ(anne.say(WantImages{exam, night.exam(exam).epoch, "late phase"}).code, Errc::ok);
+  night.technologist().say(AckInstructions{{exam, {}}});
   night.wait(10_min);
   night.report(scan(Modality::unknown, 0, "1.3"));
   EXPECT_EQ(night.state(exam), ExamState::acquiring);

@@ -39,9 +39,11 @@ TEST(LateText, AnExamStartsExactlyWhenAllItsTextWasShownOrItsProtocolIsPlain) {
     Night night;
     const ExamId exam = night.accepted(night.submit("A1"));
     bool is_unread = false, injects = true;
+    std::size_t withdrawals = 0;
     for (unsigned step = 0; step < seed % 8; ++step) {
       const std::uint32_t shown = night.exam(exam).stops.revision();
       if (generator() % 3 == 0) {
+        withdrawals += injects;
         injects = !injects;
         ASSERT_EQ(night.regulator()
                       .say(ReviseProtocol{exam, injects ? "TDM v1" : "RX v1", "r", {}, 1})
@@ -59,7 +61,9 @@ TEST(LateText, AnExamStartsExactlyWhenAllItsTextWasShownOrItsProtocolIsPlain) {
     EXPECT_EQ(starts_scan(night, exam), !(is_unread && injects));
     EXPECT_EQ(ack_text(night, exam), Errc::ok);
     EXPECT_TRUE(starts_scan(night, exam));
-    EXPECT_EQ(night.count(EventKind::task_opened) + night.count(EventKind::procedure_changed), 0u);
+    // Only a withdrawn injection costs a call.
+    EXPECT_EQ(night.count(EventKind::task_opened), std::min<std::size_t>(withdrawals, 1));
+    EXPECT_EQ(night.count(EventKind::procedure_changed), 0u);
   }
 }
 

@@ -1,0 +1,240 @@
+#include "actors/core/views/waits_view.hpp"
+
+#include <algorithm>
+#include <string>
+#include <tuple>
+#include <utility>
+
+#include "actors/core/room/rules/instructions.hpp"
+#include "actors/core/room/rules/reports.hpp"
+#include "actors/core/views/waits.hpp"
+#include "messages/support/text.hpp"
+#include "messages/types/base/limits.hpp"
+#include "messages/types/exam_number.hpp"
+
+namespace vigie::views {
+namespace {
+
+using replies::CallItem, replies::CallSubject, replies::WaitStage;
+
+/// The call-back number reaches the doctor, and the directory's number the imaging department.
+std::string number_to_call(const View& v, const Exam& exam, Role callee) {
+  const Establishment* hospital = v.directory.establishment(exam.request.establishment);
+  const std::string& callback = exam.request.callback_phone;
+  if (!hospital || hospital->phone.empty()) return callback;
+  return callee == Role::technologist || callback.empty() ? hospital->phone : callback;
+}
+
+replies::WaitRow wait_row(const View& v, const Wait& wait) {
+  replies::WaitRow row{.wait = std::string(wait.name()),
+                       .owner = wait.owner,
+                       .asks = wait.asks(),
+                       .since = v.utc(wait.since),
+                       .due_at = v.utc(wait.due_at),
+                       .duty_head_at = v.utc(wait.duty_head_at),
+                       .pager_at = v.utc(wait.pager_at),
+                       .stage = wait.stage(v.now),
+                       .remedies = support::split(wait.remedies(), " ")};
+  if (!wait.is_deferred(v.now)) return row;
+  row.deferred_until = v.utc(wait.deferral->until);
+  row.deferred_by = v.person(wait.deferral->by);
+  row.deferral_reason = wait.deferral->reason;
+  return row;
+}
+
+CallItem call_item(const Exam& exam, const Instruction& one) {
+  const auto message = std::ranges::find(exam.messages, one.message, &ExamMessage::id);
+  return {static_cast<CallSubject>(static_cast<int>(one.kind) + 1), one.to,
+          message == exam.messages.end() ? one.text : message->text, one.needs_person};
+}
+
+replies::InstructionRow instruction_row(const View& v, const Exam& exam, const Instruction& one) {
+  const auto receipt = static_cast<replies::InstructionReceipt>(static_cast<int>(one.via) + 1);
+  return {call_item(exam, one),   one.number, v.person(one.by),
+          v.utc(one.at),          receipt,    v.person(one.received_by),
+          v.utc(one.received_at), one.told};
+}
+
+std::vector<CallItem> instructions_to_say(const View& v, const Exam& exam) {
+  std::vector<CallItem> items;
+  for (const Instruction& one : exam.to_hospital) {
+    if (one.is_pending()) items.push_back(call_item(exam, one));
+  }
+  const bool has_protocol = std::ranges::count(items, CallSubject::protocol, &CallItem::kind) > 0;
+  if (items.empty() || (!has_protocol && room::is_protocol_missing(exam)))
+    items.insert(items.begin(), {CallSubject::protocol, Role::technologist,
+                                 room::protocol_text(v.directory, exam)});
+  return items;
+}
+
+std::string shortened_report(const std::string& text) {
+  if (text.size() <= limits::message_bytes) return text;
+  std::size_t end = limits::message_bytes;
+  while (end > 0 && (text[end] & 0xc0) == 0x80) --end;  // inside a character
+  return text.substr(0, end) + "…";
+}
+
+/// The text that stands, followed by its addenda.
+std::vector<CallItem> results_to_say(const Exam& exam, Extent extent) {
+  std::vector<CallItem> items;
+  for (const Report& report : exam.reports) {
+    const bool stands =
+        is_final(exam.state) ? is_version(report.kind) : report.kind == ReportKind::preliminary;
+    if (!stands) continue;
+    if (report.kind != ReportKind::addendum) items.clear();
+    const CallSubject kind = report.kind == ReportKind::withdrawal   ? CallSubject::withdrawal
+                             : report.kind == ReportKind::correction ? CallSubject::correction
+                                                                     : CallSubject::report;
+    items.push_back({kind, Role::requester,
+                     extent == Extent::details ? report.text : shortened_report(report.text)});
+  }
+  return items;
+}
+
+void add_call(const View& v, const Exam& exam, Extent extent, replies::TaskRow& task) {
+  if (task.task == TaskKind::call_technologist) {
+    task.say = instructions_to_say(v, exam);
+  } else if (room::is_result_call(task.task)) {
+    task.say = results_to_say(exam, extent);
+  } else {
+    return;
+  }
+  const bool is_for_scanner = std::ranges::count(task.say, Role::technologist, &CallItem::to) > 0;
+  task.phone = number_to_call(v, exam, is_for_scanner ? Role::technologist : Role::requester);
+}
+
+replies::CriticalRow critical_row(const View& v, const Exam& exam) {
+  replies::CriticalRow row{exam.critical, number_to_call(v, exam, Role::requester),
+                           !has(exam.flags, ExamFlag::critical)};
+  if (!row.settled) return row;
+  FedTime raised_at, acked_at;
+  for (const Report& report : exam.reports) {
+    if (!report.critical.empty() && report.kind != ReportKind::late) raised_at = report.at;
+  }
+  for (const TimelineItem& item : exam.timeline) {
+    if (static_cast<EventKind>(item.event) != EventKind::critical_acked || item.at < raised_at)
+      continue;
+    acked_at = item.at;
+    row.by = v.person(item.by);
+    row.at = v.utc(item.at);
+  }
+  const auto call = std::ranges::find_if(exam.notes, [&](const Note& note) {
+    return static_cast<EventKind>(note.event) == EventKind::result_told &&
+           note.at >= std::max(raised_at, acked_at);
+  });
+  if (call == exam.notes.end()) return row;
+  row.by = v.person(call->by);
+  row.at = v.utc(call->at);
+  row.told = call->text.substr(0, call->text.find(": "));  // what was said follows
+  return row;
+}
+
+/// A correction or a withdrawal can remove the finding. The doctor may have read it by then, so an
+/// unsettled one still needs its call.
+void add_critical_result(const View& v, const Exam& exam, replies::ExamRow& row) {
+  if (exam.critical.empty()) return;
+  const auto replaces = [](const Report& report) { return report.kind >= ReportKind::correction; };
+  const bool is_removed =
+      std::ranges::any_of(exam.reports, replaces) && room::critical_mark(exam).empty();
+  if (is_removed && !has(exam.flags, ExamFlag::critical)) return;
+  row.critical_result = critical_row(v, exam);
+  if (is_removed) row.critical_result->finding += " (RETIRÉ DEPUIS : lire la dernière version)";
+}
+
+bool concerns(const Wait& wait, WaitStage stage, Role role) {
+  if (stage == WaitStage::not_due) return false;
+  switch (role) {
+    case Role::none:
+      return true;
+    case Role::regulator:
+    case Role::assistant:  // they have the requests in their queue
+      return addressee_of(wait.asks()) == Role::regulator && wait.kind != WaitKind::regulator;
+    case Role::reader:
+    case Role::requester:
+    case Role::technologist:
+      return wait.owner == role;
+    default:
+      return stage >= WaitStage::duty_head || wait.owner == Role::duty_head || wait.owner == role;
+  }
+}
+
+}  // namespace
+
+void add_follow_up(const View& v, const Exam& exam, Extent extent, replies::ExamRow& row) {
+  const bool is_whole = extent == Extent::details;
+  bool may_call = room::has_pending_instruction(exam);
+  for (const Wait& wait : waits_of(exam, v.directory.rules)) {
+    const WaitStage stage = wait.stage(v.now);
+    may_call |= stage != WaitStage::not_due;
+    if (is_whole || stage != WaitStage::not_due || wait.is_deferred(v.now))
+      row.waits.push_back(wait_row(v, wait));
+    for (replies::TaskRow& task : row.tasks) {
+      if (name_of(task.task) == wait.name() && wait.deferral)
+        task.overdue = stage >= WaitStage::duty_head;
+    }
+  }
+  for (const Instruction& one : exam.to_hospital) {
+    if (is_whole || one.is_pending()) row.to_hospital.push_back(instruction_row(v, exam, one));
+  }
+  for (replies::TaskRow& task : row.tasks) add_call(v, exam, extent, task);
+  add_critical_result(v, exam, row);
+  const bool is_at_scanner =
+      stage_of(exam) == ExamState::protocolled || stage_of(exam) == ExamState::acquiring;
+  if (may_call)
+    row.phone = number_to_call(v, exam, is_at_scanner ? Role::technologist : Role::requester);
+}
+
+std::function<bool(const room::ExamBrief&)> due_filter(const View& v, const Viewer& viewer) {
+  return [&v, &viewer, waits = std::vector<Wait>()](const room::ExamBrief& brief) mutable {
+    list_waits(v.state, brief, waits);
+    const auto is_theirs = [&](const Wait& wait) {
+      return concerns(wait, wait.stage(v.now), viewer.acts_as);
+    };
+    if (std::ranges::none_of(waits, is_theirs)) return false;
+    if (viewer.acts_as != Role::reader) return true;
+    const Exam& exam = *v.state.exams().find(brief.id);
+    return exam.reader == viewer.person || room::is_author(exam, viewer.person);
+  };
+}
+
+std::vector<replies::WaitGroup> due_waits(const View& v, EstablishmentId hospital) {
+  struct Group {
+    std::tuple<Urgency, WaitKind, WaitStage, std::string_view> key;
+    Wait oldest;
+    ExamId exam;
+    std::uint32_t count = 0;
+  };
+  std::vector<Group> groups;
+  std::vector<Wait> waits;
+  v.state.briefs().each([&](const room::ExamBrief& brief) {
+    if (hospital && brief.hospital != hospital) return;
+    list_waits(v.state, brief, waits);
+    for (const Wait& wait : waits) {
+      if (v.now < wait.due_at) continue;
+      const std::tuple key(brief.urgency, wait.kind, wait.stage(v.now), wait.problem);
+      auto group = std::ranges::find(groups, key, &Group::key);
+      if (group == groups.end()) group = groups.insert(group, {key, wait, brief.id});
+      if (wait.since < group->oldest.since) *group = {key, wait, brief.id, group->count};
+      ++group->count;
+    }
+  });
+  std::ranges::sort(groups, {}, &Group::key);
+  std::vector<replies::WaitGroup> rows;
+  rows.reserve(groups.size());
+  for (const auto& [key, wait, exam, count] : groups) {
+    rows.push_back({std::string(wait.name()), std::get<Urgency>(key), std::get<WaitStage>(key),
+                    std::string(wait.problem), count, v.utc(wait.since),
+                    exam_number(v.directory, exam)});
+  }
+  return rows;
+}
+
+Result<void> check_wait_exists(const room::State& state, const DeferWait& command) {
+  const Exam* exam = state.exams().find(state.resolve(command.exam));
+  if (!exam) return {};
+  const std::vector<Wait> waits = waits_of(*exam, state.directory().rules);
+  if (std::ranges::count(waits, command.wait, &Wait::name) > 0) return {};
+  return error_of(Errc::not_found, Why::no_such_wait, {command.wait});
+}
+
+}  // namespace vigie::views

@@ -1,0 +1,28 @@
+// Waits, instructions and critical results as replies show them.
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include "actors/core/views/view.hpp"
+#include "messages/replies/exam_list.hpp"
+#include "messages/types/protocol/access.hpp"
+
+namespace vigie::views {
+
+enum class Extent : bool { list_row, details };
+
+/// Sets `waits`, `to_hospital`, `critical_result` and `phone`, and completes the row's tasks.
+void add_follow_up(const View& v, const Exam& exam, Extent extent, replies::ExamRow& row);
+
+/// Selects the exams with a due wait that concerns Viewer::acts_as, or anybody if that is not set.
+std::function<bool(const room::ExamBrief&)> due_filter(const View& v, const Viewer& viewer);
+
+/// Cost: one pass over the briefs. @param hospital 0: all.
+std::vector<replies::WaitGroup> due_waits(const View& v, EstablishmentId hospital = {});
+
+/// The entry node's part of the command's check.
+/// @errors not_found: the exam is in the room, and has no wait of that name.
+Result<void> check_wait_exists(const room::State& state, const DeferWait& command);
+
+}  // namespace vigie::views
