@@ -397,7 +397,7 @@ class Desks(demo.Case):
         write("critique PAS de flux", "compte rendu signé")
         self.assertEqual(self.exam(exam)["reports"][-1]["text"], "PAS de flux")
         reader.type(f"dire {exam} au Dr Blanc il opère\r")
-        reader.sees("la régulation la clôt")
+        reader.sees("dit à Dr Blanc par ")
         write(f"retracter {exam} un autre patient", f"rectifier {exam} TEXTE")
         write(f"completer {exam} flux normal", f"rectifier {exam} le reprend")
         reader.type(f"rectifier {exam}\r")

@@ -1,5 +1,6 @@
 // Simulated readers, regulators and technologists (--auto), for demonstrations, tests and load.
 // They print the same lines as the interactive consoles.
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <optional>
@@ -10,12 +11,17 @@
 #include "nodes/vigie/console/worker.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
+#include "nodes/vigie/text/wait_text.hpp"
 
 namespace vigie::cli {
 namespace {
 
 /// A client has so many requests under way at most; half of them leaves room for what comes.
 constexpr std::size_t unanswered_max = 16;
+
+bool asks_for_call(const Event& event) {
+  return event.kind == EventKind::task_opened && event.text == name_of(TaskKind::call_technologist);
+}
 
 class Robot : public Worker {
  public:
@@ -35,6 +41,15 @@ class Robot : public Worker {
   }
 
  protected:
+  /// Each exam that has a task to phone its protocol or its instructions.
+  void each_to_phone(const std::function<void(const replies::ExamRow&)>& then) const {
+    query_quietly<replies::ExamList>("tasks", [then](const auto& list) {
+      for (const replies::ExamRow& row : list.exams) {
+        if (row.has(TaskKind::call_technologist)) then(row);
+      }
+    });
+  }
+
   BootTime when_done() const {
     return client_->now() + Millis{static_cast<std::int64_t>(flags_.seconds * 1000)};
   }
@@ -149,6 +164,7 @@ class Regulating final : public Robot {
     mine.view = [this](client::Session&, const std::vector<Event>& view) {
       waiting_.clear();
       for (const Event& event : view) happened(event);
+      each_to_phone([this](const auto& row) { phone(row); });
     };
     if (const auto has = need_directory(); !has) return has;
     const bool assists = place_.client.role == Role::assistant;
@@ -157,7 +173,14 @@ class Regulating final : public Robot {
     return {};
   }
 
+  void phone(const replies::ExamRow& exam) {
+    const auto pending = pending_instructions(exam);
+    if (!pending.empty())
+      session_->send(RecordCall{exam.id, "appel simulé", pending.back().number});
+  }
+
   void happened(const Event& event) {
+    if (asks_for_call(event)) fetch_exam(event.exam, [this](const auto& exam) { phone(exam); });
     if (event.exam && event.state != ExamState::requested) waiting_.erase(event.exam);
     if (!event.exam || !event.card || event.state != ExamState::requested) return;
     // Others of this program have their share; but nobody's is left lying.
@@ -218,13 +241,29 @@ class Acquiring final : public Robot {
     if (const auto has = need_directory(); !has) return has;
     open_technologists();
     client_->subscribe(Desk::all, {}, [this](bool gap, LogIndex, const std::vector<Event>& events) {
+      if (gap) each_to_phone([this](const auto& row) { confirm_instructions(row.id); });
       if (gap) return each_to_acquire([this](auto exam, auto from) { schedule(exam, from); });
       for (const Event& event : events) happened(event);
     });
     return {};
   }
 
+  void confirm_instructions(ExamId id) {
+    fetch_exam(id, [this](const auto& exam) {
+      const auto pending = pending_instructions(exam, Role::technologist);
+      const Establishment* from = hospital_named(place_, exam.establishment);
+      client::Session* session = from ? session_for(from->id) : nullptr;
+      if (session && !pending.empty())
+        session->send(AckInstructions{{exam.id, {}}, pending.back().number});
+    });
+  }
+
   void happened(const Event& event) {
+    using enum EventKind;
+    constexpr EventKind instructing[] = {protocol_revised, exam_resumed, images_wanted,
+                                         message_posted};
+    if (asks_for_call(event) || std::ranges::count(instructing, event.kind) > 0)
+      confirm_instructions(event.exam);
     if (brings_to_acquisition(event)) {
       schedule(event.exam, event.card->establishment);
     } else if (event.exam && event.state > ExamState::acquiring) {

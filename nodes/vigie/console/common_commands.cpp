@@ -177,6 +177,8 @@ void Console::show(const replies::ExamDetail& exam) {
   const std::string exam_details = told_of(exam.id);
   emit("seen", replies::to_json(exam),
        exam_text(exam, Language::french) + (exam_details.empty() ? "" : '\n' + exam_details));
+  note_printed(exam);
+  note_result(exam);
   on_shown(exam);
 }
 

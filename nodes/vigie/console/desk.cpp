@@ -24,6 +24,12 @@ std::string text_in(const Command& command) {
       command);
 }
 
+bool is_about_critical(const Command& command) {
+  if (const auto* text = std::get_if<Preliminary>(&command)) return !text->critical.empty();
+  if (const auto* text = std::get_if<ReviseReport>(&command)) return !text->critical.empty();
+  return std::holds_alternative<AckCritical>(command);
+}
+
 /// A centre that is there keeps a text sooner.
 constexpr Millis patience_for_texts{3000};
 
@@ -49,6 +55,7 @@ int Console::run() {
     if (is_typed_) report_outage();
     if (is_typed_) warn_of_key_expiry();
     if (is_typed_) ask_about_confirmation(false);
+    poll_waits();
     work(client_->now());
     if (typing_) typing_->poll();
     leaves_when_safe_ |= typing_ && typing_->has_ended();
@@ -355,6 +362,7 @@ void Console::tell_done(const Command& command, const Answer& answer, Role role)
   if (std::holds_alternative<TellResult>(command) && is_interactive()) {
     remind_of_critical(number, role);
   }
+  if (is_about_critical(command) && is_interactive()) show_critical(exam);
   const auto* urgency = std::get_if<SetUrgency>(&command);
   const bool is_same = urgency && answer.duplicate;
   const auto* revised = std::get_if<ReviseReport>(&command);
@@ -365,19 +373,22 @@ void Console::tell_done(const Command& command, const Answer& answer, Role role)
            (withdraws ? " ; son auteur en écrit un nouveau : rectifier " + number + " TEXTE" : ""));
 }
 
-/// What was said on the phone is a note; whoever said it knows whether the task is done by it.
+/// Below level 12, the record of a call does not close the task.
 void Console::remind_of_critical(const std::string& exam, Role role) const {
   query_quietly<replies::ExamDetail>(exam, [this, exam, role](const auto& row) {
+    show_critical(row);
     if (!row.has(TaskKind::critical_result)) return;
     const bool may = may_close(role, owner_of(TaskKind::critical_result));
     emit_usage(exam + " : la tâche « " + in_french(Group::task, "critical_result") + " » reste ; " +
-               (may ? task_typed("critical_result", exam) + " : c'est fait"
+               (may ? "fait " + exam + " critique A_QUI : c'est fait"
                     : "la régulation la clôt, ou l'hôpital qui l'accuse"));
   });
 }
 
 void Console::execute(client::Session& session, Result<Command> typed,
                       std::function<void(bool)> then) {
+  if (const auto* call = command_as<RecordCall>(typed)) return record_call(session, *call, then);
+  if (const auto* call = command_as<TellResult>(typed)) return tell_result(session, *call, then);
   const auto* revision = typed ? std::get_if<ReviseReport>(&*typed) : nullptr;
   if (typed && revision && typing_) {
     Errand errand{place_.exam(revision->exam), said(*typed) + " de " + place_.exam(revision->exam),

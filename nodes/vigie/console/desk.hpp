@@ -3,6 +3,8 @@
 #pragma once
 
 #include <functional>
+#include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -13,6 +15,7 @@
 #include "nodes/vigie/console/worker.hpp"
 #include "nodes/vigie/terminal/console_input.hpp"
 #include "nodes/vigie/text/stored_reports.hpp"
+#include "nodes/vigie/text/wait_text.hpp"
 
 namespace vigie::cli {
 
@@ -30,7 +33,7 @@ class Console : public Worker {
   /// only. Does nothing if that session is open.
   Result<void> open_within(Console& host);
   void type_within(const std::string& line);
-  void work_within(BootTime now) { work(now); }
+  void work_within(BootTime now) { poll_waits(), work(now); }
 
  protected:
   /// The role's own commands, in the order of `aide`.
@@ -131,6 +134,27 @@ class Console : public Worker {
   }
   client::SessionHandler handler() override;
 
+  // In follow_up.cpp. `addressee` is a hospital's role, or Role::none for a caller.
+  /// From now on, announces the waits that reach `role`.
+  void watch_waits(Role role) { waits_.emplace(role); }
+  /// `retards`. Only after watch_waits().
+  TableRow waits_command();
+  /// Call with each event's alert, so that a delay sounds once, by its event or by its wait.
+  Alert with_waits(const Event& event, Alert alert);
+  /// Prints the pending instructions. @param is_asked Also those printed before.
+  void show_instructions(const replies::ExamRow& exam, Role addressee, bool is_asked = false);
+  /// The pending instructions were printed in another way, such as in their task.
+  void note_printed(const replies::ExamRow& exam, Role addressee = Role::none);
+  /// Likewise a result to phone.
+  void note_result(const replies::ExamRow& exam);
+  /// Records that a person has displayed them with `voir`.
+  void open_instructions(const replies::ExamDetail& exam, Role addressee);
+  /// `vu`. @return False if they were only printed, and the user must type it again.
+  bool confirm_instructions(const replies::ExamDetail& exam, Role addressee);
+  /// Prints the line of the exam's critical result, if it has one.
+  void show_critical(const replies::ExamDetail& exam) const;
+  void show_critical(ExamId exam) const;
+
   bool is_typed_ = true;  ///< somebody types here, or a program does in his place
   bool quit_ = false;
   DirectoryUpdates directory_updates_;
@@ -178,6 +202,28 @@ class Console : public Worker {
   /// At the start, and whenever the warning's text changes.
   void warn_of_key_expiry();
 
+  void poll_waits();
+  void announce_waits(const replies::ExamList& list);
+  void list_waits(const QueryReply& reply);
+  void emit_wait(const replies::ExamRow& exam, const replies::WaitRow& wait, Alert alert);
+  /// The `through` of a command. If the user may have missed an instruction, it prints them all,
+  /// and returns nothing at a terminal.
+  std::optional<std::uint32_t> instructions_seen(const replies::ExamDetail& exam, Role addressee);
+  void record_call(client::Session& session, const RecordCall& typed,
+                   const std::function<void(bool)>& then);
+  void tell_result(client::Session& session, const TellResult& typed,
+                   const std::function<void(bool)>& then);
+
+  struct PrintedInstructions {
+    std::uint32_t through = 0;
+    bool has_grown = false;  ///< since the first of them were printed
+  };
+  std::map<ExamId, PrintedInstructions> printed_instructions_;
+  std::map<ExamId, std::string> printed_results_;  ///< as first printed
+  std::optional<DueWaits> waits_;
+  BootTime ask_waits_at_, waits_rest_until_;
+  bool is_asking_waits_ = false;
+  bool has_waits_ = false;  ///< the node gave the list when it was last asked
   UnsentInput unsent_;
   bool leaves_when_safe_ = false;  ///< input has ended: quit once no text is unsent
   Console* host_ = nullptr;

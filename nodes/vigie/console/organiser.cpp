@@ -64,14 +64,16 @@ class Organiser : public Console {
       if (plan_.role == Role::reader) session_->send(SetReader{ReaderMode::away});
     }
     if (is_short()) return {};
+    watch_waits(plan_.role);
     client_->subscribe(Desk::all, {}, [this](bool gap, LogIndex, const std::vector<Event>& events) {
       if (gap) directory_updates_.expire();
       if (gap && heads()) list_messages(plan_.role, false);
-      if (gap) return look_at_late();  // also at first
+      if (gap) return;
       for (const Event& event : events) {
         if (event.kind == EventKind::directory_applied) directory_updates_.expire();
         if (take_message_event(event, plan_.role)) continue;
-        if (const Alert alert = alerts_.take(event); alert != Alert::none) ring(event, alert);
+        const Alert alert = with_waits(event, alerts_.take(event));
+        if (alert != Alert::none) ring(event, alert);
       }
     });
     emit_commands();
@@ -121,8 +123,9 @@ class Organiser : public Console {
     const auto send_shift = [this](const TypedLine& line) {
       ask_roster(31, [this, line](auto& shifts) { change_roster(line, shifts_in(shifts)); });
     };
-    return concatenated(
-        {queries(), duty_commands(), action_commands(plan_.role, place_, send_action, send_shift)});
+    return concatenated({queries(), is_short() ? CommandTable{} : CommandTable{waits_command()},
+                         duty_commands(),
+                         action_commands(plan_.role, place_, send_action, send_shift)});
   }
 
   /// The federation's refusal does not name the role.
@@ -150,22 +153,10 @@ class Organiser : public Console {
     });
   }
 
-  /// What rang once may have been missed. In a cut it would be of before.
-  void look_at_late() {
-    look_at_late_ = client_->now() + 60_s;
-    if (is_cut_off() || !client_->is_connected()) return;
-    query_quietly<replies::ExamList>("late", [this](const auto& reply) {
-      for (const Ring& one : late_.take(reply.exams, plan_.role)) {
-        emit("late", one.row, one.text);
-      }
-    });
-  }
-
   void emit_alert(const Ring& ring) { emit("rings", ring.row, ring.text); }
 
   /// First what the desk opens with, then what was said on the command line, one after the other.
-  void work(BootTime now) override {
-    if (look_at_late_ && now >= look_at_late_) look_at_late();
+  void work(BootTime) override {
     const bool waits = session_ && session_->state() != client::Session::State::live;
     if (waits || under_way_) return;
     if (!opened_) {
@@ -404,6 +395,9 @@ class Organiser : public Console {
     const Role hearer = plan_.role == Role::site_lead ? Role::site_lead : Role::duty_head;
     for (const auto& task : tasks_of(row)) text += " | " + task_text(task, exam, phone, hearer);
     emit("exam", replies::to_json(row), text);
+    if (row.has(TaskKind::call_technologist)) note_printed(row);
+    note_result(row);
+    if (row.has(TaskKind::critical_result) && is_interactive()) show_critical(row.id);
   }
 
   std::string left_behind() const override {
@@ -418,8 +412,6 @@ class Organiser : public Console {
   std::string shown_;      ///< a line whose effect was shown, done when it comes again
   bool has_duty_ = false;  ///< as was last heard
   presentation::EventAlerts alerts_;
-  LateExams late_;
-  BootTime look_at_late_;  ///< again; 0: nobody sits there
 };
 
 /// Who takes over for his hospital's day service is a requester.

@@ -60,6 +60,7 @@ CommandTable ReaderConsole::commands() {
       step_command(
           ActionName::keep_late, [this](auto& line) { settle_late(line.rest, false); }, "reader"),
       {"taches", "ce que vous avez à faire", [this](auto&) { news_.list_tasks(); }},
+      waits_command(),
       {"messages", messages_help, [this](auto&) { list_messages(Role::reader, true); }},
       {"libre", "proposez-moi un examen", [this](auto&) { set_mode(ReaderMode::free); }},
       {"absent", "plus d'offre, je ne suis pas là", [this](auto&) { set_mode(ReaderMode::away); }},
@@ -72,7 +73,9 @@ void ReaderConsole::send_action(Result<Command> command, bool is_critical) {
   if (command_as<ReviseReport>(command))
     mark_critical(std::get<ReviseReport>(*command), is_critical);
   const ExamId awaited = command_as<AskRead>(command) ? exam_of(*command) : ExamId{};
-  execute(*session_, std::move(command), [this, awaited](bool done) {
+  const ExamId told = command_as<TellResult>(command) ? exam_of(*command) : ExamId{};
+  execute(*session_, std::move(command), [this, awaited, told](bool done) {
+    if (done) end_call(told);
     if (done && awaited) news_.asked(place_.exam(awaited));
   });
 }
@@ -255,6 +258,7 @@ void ReaderConsole::set_mode(ReaderMode mode) {
   static constexpr const char* codes[] = {"off", "free", "away", "rest"};
   static constexpr const char* names[] = {"fermé", "libre", "absent", "en pause"};  // for --json
   announced_mode_ = mode;
+  calling_about_ = {};
   send(*session_, SetReader{mode, accept_mode()}, [this, mode](const Answer& answer) {
     if (answer.code != Errc::ok) return refused(SetReader{mode, accept_mode()}, answer);
     const std::string off = answer.text.empty() ? "" : " ; hors du tableau de garde : aucune offre";

@@ -11,6 +11,12 @@
 #include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {
+namespace {
+
+/// A reader who forgets to record a call must not stay without offers.
+constexpr int call_minutes_max = 5;
+
+}  // namespace
 
 std::string ReaderConsole::left_behind() const {
   const bool is_his =
@@ -52,6 +58,7 @@ Result<void> ReaderConsole::begin() {
   };
   if (const auto opened = open_reader(std::move(mine)); !opened) return opened;
   refresh_notices_at_ = client_->now() + 2_s;  // by then a centre that can has logged them in
+  watch_waits(Role::reader);
   emit_commands();
   return {};
 }
@@ -72,6 +79,7 @@ void ReaderConsole::show_mode(const ReaderState& state) {
   const bool is_same = state.mode == shown_.mode && state.off_duty == shown_.off_duty;
   if (state.mode == ReaderMode::off || (is_same && text.empty())) return;
   const bool is_imposed = state.off_duty != OffDuty::none || !text.empty();
+  if (is_imposed) calling_about_ = {};
   if (std::exchange(announced_mode_, state.mode) == state.mode && !is_imposed) return;
   // Below level 11 the state can lack the cause.
   const bool is_audible = is_imposed || client_->welcome().level < Level{11};
@@ -146,6 +154,8 @@ void ReaderConsole::handle_event(const Event& event) {
                  (are_more_images ? " images en tout, rechargez la visionneuse"
                   : is_new        ? " : " + offer_text(place_, *event.card)
                                   : ""));
+  if (event.kind == EventKind::critical_acked && event.by != place_.client.person)
+    show_critical(event.exam);
   if (event.kind == EventKind::task_opened) news_.query_tasks();
   if (event.kind == EventKind::procedure_changed && event.card)
     print_order(place_.exam(event.exam));
@@ -252,6 +262,7 @@ void ReaderConsole::work(BootTime now) {
   refresh_notices(now);
   type_early(now);
   remind_of_aside(now);
+  if (now >= call_ends_at_) end_call(calling_about_);
   report_stored_changes(now);
   if (regulation_) regulation_->work_within(now);
 }
@@ -285,13 +296,29 @@ void ReaderConsole::sign(const CurrentExam& signed_now, const std::string& text,
   const auto seen = orders_[place_.exam(signed_now.exam)].revision;
   const ReportId report{client::draw_id()};
   const Sign command{signed_now.exam, signed_now.epoch, report, text, critical, seen};
+  if (!critical.empty()) begin_call(signed_now.exam);
   send(*session_, command, [this, command, callback](const Answer& answer) {
     const bool is_in = is_recorded(answer);
     if (current_exam_ && current_exam_->epoch == command.epoch) current_exam_->signing = false;
     if (ends_reading(answer)) finish(command.epoch);
     is_in ? on_signed(command, answer) : refused(command, answer);
+    if (!is_in) end_call(command.exam);
     if (callback) callback(is_in || answer.code == Errc::kept);
   });
+}
+
+void ReaderConsole::begin_call(ExamId exam) {
+  if (!is_interactive() || announced_mode_ != ReaderMode::free) return;
+  if (!current_exam_ || current_exam_->exam != exam) return;  // a late report frees no reader
+  if (shown_.set_aside || is_cut_off()) return;               // no offer follows
+  calling_about_ = exam;
+  call_ends_at_ = client_->now() + 1_min * call_minutes_max;
+  announced_mode_ = ReaderMode::away;
+  session_->send(SetReader{ReaderMode::away, accept_mode()});
+}
+
+void ReaderConsole::end_call(ExamId exam) {
+  if (exam && exam == calling_about_) set_mode(ReaderMode::free);
 }
 
 void ReaderConsole::finish(const Epoch& epoch) {
@@ -306,6 +333,12 @@ void ReaderConsole::on_signed(const Sign& command, const Answer& answer) {
   last_signed_ = command;
   print_signed(command, answer);
   if (answer.reason.why == Why::sent_preliminary) print_preliminary(exam);
+  if (!command.critical.empty() && is_interactive()) show_critical(command.exam);
+  if (command.exam != calling_about_) return;
+  emit_usage(
+      fmt::format("{0} : {1}, puis dire {0} A_QUI TEXTE. Aucune offre d'ici là, {2} minutes "
+                  "au plus ; libre : les offres reprennent",
+                  exam, phone_prompt(orders_[exam].order.phone), call_minutes_max));
 }
 
 void ReaderConsole::end() {

@@ -110,6 +110,10 @@ class ReaderConsole : public Console {
   void sign(const CurrentExam& signed_now, const std::string& text,
             const std::string& critical = {}, const std::function<void(bool)>& callback = {});
   void finish(const Epoch& epoch);
+  /// Stops the offers before a critical report is signed, so that none expires during the call.
+  void begin_call(ExamId exam);
+  /// Lets the offers come again, if begin_call() has stopped them for this exam.
+  void end_call(ExamId exam);
   void on_signed(const Sign& command, const Answer& answer);
   /// Sends a command of the action table. @param is_critical Of an addendum or a correction.
   void send_action(Result<Command> command, bool is_critical = false);
@@ -195,6 +199,8 @@ class ReaderConsole : public Console {
   BootTime early_until_;
   ExamId wanted_;  ///< a P0 for which he was asked to set his exam aside
   BootTime remind_at_;
+  ExamId calling_about_;
+  BootTime call_ends_at_;
   std::map<std::string, Watched> orders_;
   std::set<std::string> printed_opinions_;
   presentation::EventAlerts alerts_{Role::reader, place_.client.person};

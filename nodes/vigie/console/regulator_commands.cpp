@@ -78,6 +78,7 @@ CommandTable RegulatorConsole::commands() {
        [this](auto&) { list_announced(); }},
       step_command(ActionName::resume, [this](auto& line) { take_announced(line.rest); }),
       {"taches", "ce que régulateur et assistant doivent faire", [this](auto&) { list_tasks(); }},
+      waits_command(),
       {"messages", messages_help, [this](auto&) { list_messages(role_, true); }},
       {"rejets", "les messages HL7 refusés : appeler l'hôpital",
        [this](auto&) { list_refused(true); }},
@@ -218,6 +219,9 @@ void RegulatorConsole::list_tasks() {
         emit("task", json_with(task, "exam", row.exam),
              row.exam + " : " + task_text(task, row.exam, phone, role_));
         if (task.task == TaskKind::review_change) print_new_texts(row.id);
+        if (task.task == TaskKind::call_technologist) note_printed(row);
+        note_result(row);
+        if (task.task == TaskKind::critical_result && is_interactive()) show_critical(row.id);
       }
     }
     if (!any) emit("empty", {}, "rien à faire");

@@ -37,6 +37,7 @@ Result<void> RegulatorConsole::begin() {
   claimed_.reset();
   awaited_card_ = {};
   session_ = &client_->open(wished, std::move(mine));
+  watch_waits(role_);
   early_until_ = client_->now() + 10_s;
   if (!is_hosted()) emit_commands();
   return {};
@@ -88,7 +89,7 @@ void RegulatorConsole::print_updates() {
 }
 
 void RegulatorConsole::print_pair_notice(const Event& event, bool is_given) {
-  const Alert alert = alerts_.take(event);
+  const Alert alert = with_waits(event, alerts_.take(event));
   if (print_if_removed(event, is_given) || alert == Alert::none) return;
   // A change to a waiting request prints the request itself again, in happened().
   const bool is_change = event.kind == EventKind::request_amended ||

@@ -58,10 +58,24 @@ class Technologists : public Console {
     return Console::run_command(TypedLine(text));
   }
 
+  void on_shown(const replies::ExamDetail& exam) override {
+    open_instructions(exam, Role::technologist);
+  }
+
+  /// Those of the exams that are not on the list to perform, such as one on hold.
+  void list_other_instructions(bool is_asked) {
+    query_quietly<replies::ExamList>({}, [this, is_asked](const auto& reply) {
+      for (const replies::ExamRow& row : reply.exams) {
+        if (!waiting_.contains(row.id)) show_instructions(row, Role::technologist, is_asked);
+      }
+    });
+  }
+
   /// What was protocolled before this began, and the questions of before.
   void look() {
     list_messages(Role::technologist, false);
     each_to_acquire([this](ExamId exam, EstablishmentId from) { schedule(exam, from); });
+    list_other_instructions(false);
     const std::string filter(name_of(ExamState::needs_info));
     query_quietly<replies::ExamList>(filter, [this](const auto& reply) {
       for (const replies::ExamRow& row : reply.exams) heard(question_event(row.id));
@@ -110,6 +124,8 @@ class Technologists : public Console {
     emit_event(event.exam, event.kind, event.text,
                std::string(is_cancelled ? "\aANNULÉ : " : "\aEN ATTENTE : ") +
                    place_.exam(event.exam) + ", ne le réalisez pas (" + noted(event) + ')');
+    if (is_cancelled) return;
+    fetch_exam(event.exam, [this](const auto& row) { show_instructions(row, Role::technologist); });
   }
 
   /// Its hospital's day service reads it.
@@ -147,6 +163,7 @@ class Technologists : public Console {
       }
       emit("asked", {{"exam", number}, {"event", name_of(event.kind)}, {"text", code}},
            bell_of(row) + said(event) + ' ' + number + ' ' + what + next);
+      show_instructions(row, Role::technologist);
     };
     fetch_exam(event.exam, tell);
   }
@@ -175,6 +192,7 @@ class Technologists : public Console {
            (rings ? bell_of(row) : "") + heading + to_acquire_text(row) +
                side_text(name_of(row.side)) + clinical_text(presentation::order_view(row)) +
                (checklist.empty() ? "" : "\n  " + checklist));
+      show_instructions(row, Role::technologist, !is_news);
       note_change(exam, row);
     });
   }
@@ -201,6 +219,7 @@ class Technologists : public Console {
 
   void list() {
     for (const auto& [exam, urgency] : waiting_) tell_of(exam, false);
+    list_other_instructions(true);
     if (!waiting_.empty()) return;
     emit_staleness();
     emit("empty", {}, "rien à réaliser");
@@ -284,8 +303,13 @@ class Technologists : public Console {
       send_and_report(*session_, AckProtocol{{exam, {}}, seen});
     };
     if (version > 0) return send(static_cast<std::uint16_t>(version));
-    query<replies::ExamDetail>(place_.exam(exam),
-                               [send](const auto& row) { send(row.protocol_version); });
+    query<replies::ExamDetail>(place_.exam(exam), [this, send](const auto& row) {
+      if (!confirm_instructions(row, Role::technologist)) return;
+      const bool is_to_perform =
+          row.state == ExamState::protocolled || row.state == ExamState::acquiring;
+      if (is_to_perform || pending_instructions(row, Role::technologist).empty())
+        send(row.protocol_version);
+    });
   }
 
   /// The rest of a line, if it is numbers and nothing else.

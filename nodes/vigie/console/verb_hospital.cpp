@@ -7,8 +7,10 @@
 #include <set>
 #include <utility>
 
+#include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/console/desk.hpp"
+#include "nodes/vigie/console/words.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 
@@ -51,11 +53,23 @@ class Hospital : public Console {
         {"liste",
          "vos examens sans compte rendu, à vérifier, ou dont un résultat critique est à accuser",
          [this] { list(); }},
+        step_command(ActionName::ack_instructions, [this](auto& line) { confirm(line.rest); }),
         {"messages", messages_help, [this] { list_messages(Role::requester, true); }}};
     return concatenated({own, plain_actions(Role::requester)});
   }
 
+  void confirm(const std::string& number) {
+    const auto id = typed_exam_number(*place_.directory, number);
+    if (!id) return emit_usage("vu N : de quel examen ?");
+    query<replies::ExamDetail>(place_.exam(*id), [this](const auto& exam) {
+      if (pending_instructions(exam, Role::requester).empty())
+        return emit("nothing", {}, exam.exam + " : aucune consigne à confirmer par le demandeur");
+      confirm_instructions(exam, Role::requester);
+    });
+  }
+
   void on_shown(const replies::ExamDetail& exam) override {
+    open_instructions(exam, Role::requester);
     if (!exam.unopened || exam.reports.empty()) return;
     const auto newest = std::ranges::max_element(exam.reports, {}, &replies::ReportRow::version);
     session_->send(AckReport{{exam.id, {}}, newest->version});
@@ -86,6 +100,8 @@ class Hospital : public Console {
             {"reason", event_reason(event, row)},
             {"alert", name_of(strength)}},
            bell_for(strength) + hospital_text(event, row));
+      show_instructions(row, Role::requester);
+      show_critical(row);
     };
     fetch_exam(event.exam, tell);
   }
@@ -105,12 +121,15 @@ class Hospital : public Console {
       const bool is_ended = is_final(row.state) || is_ended_unread(row.state);
       const bool is_to_be_acked = row.has(ExamFlag::critical);
       const bool has_report = is_ended && !row.has(TaskKind::new_report);
-      if (has_report && !is_to_be_acked && !row.outdated_report) continue;
+      const bool has_instruction = !pending_instructions(row, Role::requester).empty();
+      if (has_report && !is_to_be_acked && !row.outdated_report && !has_instruction) continue;
       if (!std::exchange(any, true) && is_before_cut) emit_shared_age();
       emit("exam", replies::to_json(row),
            fmt::format("{} {} {}, {}{}{}", row.exam, name_of(row.urgency),
                        state_text(row, Group::progress), order_text(row), change_note(row),
                        is_to_be_acked ? " (accuser " + row.exam + ')' : ""));
+      show_instructions(row, Role::requester, true);
+      if (is_to_be_acked && is_interactive()) show_critical(row.id);
       if (row.state == ExamState::needs_info) heard(question_event(row.id), Alert::notice);
     }
     if (!any && !is_before_cut) {

@@ -145,6 +145,17 @@ Command tell_result(Rest& rest) {
   return c;
 }
 
+/// The console adds the instructions that it has printed.
+Command record_call(Rest& rest) {
+  RecordCall c{rest.exam(), rest.line(), before_first_instruction};
+  if (c.to.empty()) rest.complain("il manque le nom de la personne jointe");
+  return c;
+}
+
+Command defer_wait(Rest& rest) {
+  return DeferWait{rest.exam(), name_typed(rest.word()), rest.number(), rest.reason()};
+}
+
 Command close_task(Rest& rest) {
   CloseTask c;
   c.exam = rest.exam();
@@ -216,6 +227,10 @@ Command read_action(Rest& rest, const presentation::ActionDefinition& action,
       return join_exams(rest);
     case ActionName::tell_result:
       return tell_result(rest);
+    case ActionName::record_call:
+      return record_call(rest);
+    case ActionName::defer_wait:
+      return defer_wait(rest);
     case ActionName::close_task:
       return close_task(rest);
     case ActionName::post_message:

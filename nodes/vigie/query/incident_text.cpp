@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include "messages/support/text.hpp"
+#include "messages/workflow/labels.hpp"
 #include "messages/workflow/report_view.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
@@ -63,6 +64,14 @@ std::string late_line(const replies::WaitingExam& row) {
                      seconds_text(row.since));
 }
 
+std::string wait_group_line(const replies::WaitGroup& row) {
+  return fmt::format(
+      "wait {} {}: {}, since {}, stage {}{}", row.exam, name_of(row.urgency),
+      presentation::wait_label(row.wait, Language::english), seconds_text(row.since),
+      row.extras.name("stage", row.stage),
+      row.count > 1 ? fmt::format("; {} more: `vigie exams due`", row.count - 1) : "");
+}
+
 std::string parked_line(const replies::ParkedIncident& row) {
   return fmt::format("late report for closed or unknown exam {}, by {} at {}", row.exam, row.author,
                      seconds_text(row.at));
@@ -109,6 +118,8 @@ std::vector<std::string> incident_lines(const replies::Incidents& incidents,
   for (const StatusProblem& one : listed.troubles) rest.push_back(one.what);
   for (const auto& row : incidents.refused) rest.push_back(refused_line(row));
   for (const auto& row : incidents.late) rest.push_back(late_line(row));
+  for (const auto& row : incidents.waits.value_or(std::vector<replies::WaitGroup>{}))
+    rest.push_back(wait_group_line(row));
   for (const auto& row : incidents.deliveries) group_of(row).push_back(delivery_line(row));
   for (const auto& row : incidents.kept) group_of(row).push_back(stored_line(row));
   for (const auto& row : incidents.parked) rest.push_back(parked_line(row));

@@ -100,8 +100,11 @@ void add_stored_reports(replies::Incidents& all, std::vector<replies::StoredInci
   }
 }
 
+/// The due waits of each centre's local room.
+using LocalWaits = std::vector<std::pair<const CentreSource*, std::vector<replies::WaitGroup>>>;
+
 void add_local_incidents(const Globals& globals, const CentreSource& centre,
-                         replies::Incidents& all) {
+                         replies::Incidents& all, LocalWaits& waits) {
   const replies::LocalRoom& room = centre.status.local_room;
   if (room.exams == 0 || room.state == LocalState::closed) return;
   client::Client& client = *centre.client;
@@ -121,12 +124,14 @@ void add_local_incidents(const Globals& globals, const CentreSource& centre,
   append(all.images, local->images);
   append(all.tasks, local->tasks);
   append(all.refused, local->refused);
+  if (local->waits) waits.emplace_back(&centre, *local->waits);
   if (local->moved) append(all.moved ? *all.moved : all.moved.emplace(), *local->moved);
   all.complete = all.complete && local->complete;
 }
 
 /// The shared room's incidents, with what each centre has only on its own disk.
-Result<replies::Incidents> gather_incidents(const Globals& globals, const StatusSource& source) {
+Result<replies::Incidents> gather_incidents(const Globals& globals, const StatusSource& source,
+                                            LocalWaits& local_waits) {
   const CentreSource& shared = source.freshest();
   auto all = ask_room(globals, *shared.client, client::RoomKind::shared);
   if (!all) return all;
@@ -135,7 +140,7 @@ Result<replies::Incidents> gather_incidents(const Globals& globals, const Status
   all->in_service = is_in_service(source.status);
   all->outstanding = source.status.outstanding;
   const auto add = [&](const CentreSource& centre) {
-    add_local_incidents(globals, centre, *all);
+    add_local_incidents(globals, centre, *all, local_waits);
     if (&centre == &shared) return;
     const auto own = ask_room(globals, *centre.client, client::RoomKind::shared);
     if (!own) return;
@@ -152,22 +157,50 @@ Result<replies::Incidents> gather_incidents(const Globals& globals, const Status
   return all;
 }
 
+/// ProblemFacts has room for one local room, so each is judged with its own centre's status.
+std::vector<replies::Problem> all_problems(presentation::ProblemFacts facts,
+                                           const LocalWaits& local_waits) {
+  std::vector<replies::Problem> found;
+  for (const auto& [centre, waits] : local_waits) {
+    const std::string& name = centre->status.served_by;
+    presentation::ProblemFacts own{centre->status, std::nullopt, facts.now};
+    own.local_incidents.emplace().waits = waits;
+    std::ranges::copy_if(problems(own), std::back_inserter(found), [&](const auto& row) {
+      return row.centre == name && row.kind.ends_with("_waits");
+    });
+    std::erase_if(facts.status.outstanding, [&](const replies::Outstanding& summary) {
+      return summary.kind == replies::OutstandingKind::local_wait && summary.site == name;
+    });
+  }
+  std::ranges::copy(problems(facts), std::back_inserter(found));
+  std::ranges::stable_sort(found, {}, [](const replies::Problem& one) {
+    return std::tuple(one.severity, one.urgency.value_or(Urgency::p3), one.since);
+  });
+  return found;
+}
+
 }  // namespace
 
 Result<replies::Incidents> add_problems(const Globals& globals, StatusSource& source) {
-  auto incidents = gather_incidents(globals, source);
+  LocalWaits local_waits;
+  auto incidents = gather_incidents(globals, source, local_waits);
   presentation::ProblemFacts facts{source.status, std::nullopt, utc_now()};
   // A hospital's or an auditor's key may judge only the centres.
   if (incidents || incidents.error().code == Errc::unauthorised)
     facts.incidents = incidents ? *incidents : replies::Incidents{};
   const replies::Status& shared = source.freshest().status;
   facts.status.duty = shared.duty;
-  source.status.problems = problems(facts);
+  source.status.problems = all_problems(facts, local_waits);
   for (replies::Problem& row : *source.status.problems) {
     if (row.kind == "no_service" && is_in_service(shared))
       row.runbook = "ops/docs/runbook-alerts.md#vigiecutoff";
   }
-  if (incidents) incidents->problems = source.status.problems;
+  if (!incidents) return incidents;
+  incidents->problems = source.status.problems;
+  for (const auto& [centre, waits] : local_waits) {
+    if (!incidents->waits) incidents->waits.emplace();
+    std::ranges::copy(waits, std::back_inserter(*incidents->waits));
+  }
   return incidents;
 }
 

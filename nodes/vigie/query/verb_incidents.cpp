@@ -38,7 +38,8 @@ void add_incidents(CLI::App& app, Globals& globals, int& code) {
   auto* verb = app.add_subcommand(
       "incidents",
       "list current incidents, undelivered urgent reports first\nOne line each for undelivered "
-      "reports, refused orders, overdue exams, missing images, open tasks and the problems of "
+      "reports, refused orders, overdue exams, due waits, missing images, open tasks and the "
+      "problems of "
       "`vigie status`. It shows no clinical data.");
   auto* options = set_handler(*verb, globals, code, incidents);
   add_person_option(*verb, options->who);

@@ -18,6 +18,7 @@
 #include "nodes/vigie/query/status_source.hpp"
 #include "nodes/vigie/query/status_text.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
+#include "nodes/vigie/text/wait_text.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -65,7 +66,7 @@ int status(const Globals& globals, const StatusOptions& options) {
 std::string known_filter(const Place& place, const std::string& typed) {
   if (typed.empty()) return {};
   const std::string wanted = slug(typed);
-  for (const char* word : {"open", "late", "left", "tasks", "p0", "p1", "p2", "p3"}) {
+  for (const char* word : {"open", "due", "late", "left", "tasks", "p0", "p1", "p2", "p3"}) {
     if (wanted == word) return word;
   }
   for (int state = 1; state < exam_state_count; ++state) {
@@ -90,8 +91,9 @@ Error no_filter(const std::string& typed) {
   for (int state = 1; state < exam_state_count; ++state) {
     states += ", " + std::string(name_of(static_cast<ExamState>(state)));
   }
-  return {Errc::bad_value, '"' + typed + "\" is not a filter; use open, late, tasks, p0 to p3" +
-                               states + ", a hospital's name, an exam number or an order number"};
+  return {Errc::bad_value, '"' + typed +
+                               "\" is not a filter; use open, late, tasks, due, p0 to p3" + states +
+                               ", a hospital's name, an exam number or an order number"};
 }
 
 Result<replies::ExamList> ask_for_exams(const Globals& globals, const std::string& typed) {
@@ -100,7 +102,10 @@ Result<replies::ExamList> ask_for_exams(const Globals& globals, const std::strin
   const std::string known = known_filter(node->place, typed);
   auto found = ask<replies::ExamList>(globals, *node->client, QueryKind::exams,
                                       known.empty() ? typed : known);
-  if (!found && found.error().code == Errc::bad_value) return no_filter(typed);
+  if (!found && found.error().code == Errc::bad_value) {
+    if (known != "due") return no_filter(typed);
+    return Error{Errc::bad_value, "this node's release lists no waits; use late or tasks"};
+  }
   const bool is_said = typed.empty() || !known.empty() || !found || !found->exams.empty();
   if (is_said) return found;
   if (!may_be_number(typed)) return no_filter(typed);
@@ -129,7 +134,11 @@ int exams(const Globals& globals, const std::string& filter) {
                     seconds_text(r.deadline_at), support::join(flags, ",")});
   }
   if (rows.size() > 1) {
-    print_table(rows);
+    if (slug(filter) == "due") {
+      std::cout << wait_table(most_urgent_first(*got));
+    } else {
+      print_table(rows);
+    }
     if (slug(filter) == "tasks") std::cout << '\n' << task_table(most_urgent_first(*got));
     const std::string note = cut_list_note(*got, Language::english);
     if (!note.empty()) std::cout << note << "; name a filter to see the others\n";
@@ -231,11 +240,13 @@ void add_look(CLI::App& app, Globals& globals, int& code) {
       "1,000 rows are shown; the last line says when there are more.");
   list->add_option(
       "FILTER", *argument,
-      "a state (READY, READING...), p0 to p3, tasks, open (no report yet), late (overdue), left "
+      "a state (READY, READING...), p0 to p3, tasks, open (no report yet), late (past its target), "
+      "due (each wait that needs a person now), left "
       "(yours, unsigned when your console closed), a hospital, an exam number or an order number");
   list->callback([&, argument] { code = exams(globals, *argument); });
 
-  auto* one = app.add_subcommand("exam", "show one exam with its tasks, timeline and reports");
+  auto* one =
+      app.add_subcommand("exam", "show one exam with its waits, tasks, timeline and reports");
   add_required(*one, "ID", *argument,
                "exam number (MRS-7K2Q or mrs7k2q), exam id as in events, or order number");
   auto stated = std::make_shared<std::string>();

@@ -19,6 +19,7 @@
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 #include "nodes/vigie/text/study_text.hpp"
+#include "nodes/vigie/text/wait_text.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -41,6 +42,8 @@ class Page {
     for (const std::string& line : order_lines(presentation::order_view(exam_)))
       out_ << line << '\n';
     out_ << '\n';
+    for (const auto& wait : exam_.waits) out_ << wait_line(wait, language()) << '\n';
+    for (const auto& one : exam_.to_hospital) out_ << instruction_line(one, language()) << '\n';
     write_tasks();
     for (const std::string& line : message_lines(exam_, language())) out_ << line << '\n';
     write_timeline();
@@ -121,8 +124,11 @@ class Page {
       if (!text.empty()) out_ << label(english, french) << text << '\n';
     }
     if (const auto text = checklist_text(exam_, language()); !text.empty()) out_ << text << '\n';
-    const std::string& code = exam_.critical;
-    if (!code.empty()) out_ << critical("critical result: ", code) << '\n';
+    if (exam_.critical_result) {
+      out_ << critical_line(exam_, language()) << '\n';
+    } else if (!exam_.critical.empty()) {
+      out_ << critical("critical result: ", exam_.critical) << '\n';
+    }
     for (const std::string& line : study_lines(exam_, language())) out_ << line << '\n';
   }
 
@@ -154,6 +160,9 @@ class Page {
            << say(", by ", ", par ") << named(Group::role, t.extras.name("owner", t.owner))
            << say(", due ", " avant ") << seconds_text(t.due_at)
            << (t.overdue ? say(", OVERDUE", ", EN RETARD") : "") << '\n';
+      if (!t.phone.empty()) out_ << "  " << label("phone", "téléphone") << t.phone << '\n';
+      for (const auto& item : t.say)
+        out_ << "  " << label("say", "à dire") << call_item_text(item, language()) << '\n';
     }
     for (const auto& n : notes_of(exam_)) {
       if (is_french_ && n.event == EventKind::procedure_changed) continue;  // worded with the order

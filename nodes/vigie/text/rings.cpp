@@ -1,7 +1,5 @@
 #include "nodes/vigie/text/rings.hpp"
 
-#include <fmt/core.h>
-
 #include <charconv>
 
 #include "messages/support/timestamps.hpp"
@@ -42,13 +40,6 @@ std::string offered_to(const Event& event, const Place& place) {
   std::uint32_t number = 0;
   std::from_chars(event.text.data(), event.text.data() + event.text.size(), number);
   return number == 0 ? "personne" : place.person(PersonId{number});
-}
-
-std::string late_text(const replies::ExamRow& row) {
-  const std::string since = row.deadline_at ? "attendu avant " + seconds_text(row.deadline_at)
-                                            : "reçu à " + seconds_text(row.received_at);
-  return fmt::format("EN RETARD : {0} {1} {2}, {3}, {4} (pourquoi {0})", row.exam,
-                     name_of(row.urgency), state_text(row), row.establishment, since);
 }
 
 }  // namespace
@@ -107,20 +98,6 @@ Ring pair_ring_of(const Event& event, Alert alert, const Place& place, Role hear
               (phone.empty() ? "" : " ; téléphonez au " + phone) +
               (next.empty() ? "" : " ; " + next);
   return ring;
-}
-
-std::vector<Ring> LateExams::take(const std::vector<replies::ExamRow>& rows, Role hearer) {
-  std::vector<Ring> late;
-  std::set<std::string> numbers;
-  for (const auto& row : rows) {
-    const std::string& exam = row.exam;
-    const Alert alert = presentation::exam_alert(row, hearer);
-    numbers.insert(exam);
-    if (alert >= Alert::chime || !told_.contains(exam))
-      late.push_back({replies::to_json(row), bell_for(alert) + late_text(row)});
-  }
-  told_ = std::move(numbers);
-  return late;
 }
 
 }  // namespace vigie::cli

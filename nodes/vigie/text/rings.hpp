@@ -2,11 +2,9 @@
 // decides which events alert, and how strongly.
 #pragma once
 
-#include <set>
 #include <string>
 #include <vector>
 
-#include "messages/replies/exam_list.hpp"
 #include "messages/replies/roster.hpp"
 #include "messages/types/protocol/event.hpp"
 #include "nodes/vigie/common/cli.hpp"
@@ -25,16 +23,5 @@ Ring ring_of(const Event& event, Alert alert, const Place& place, Role hearer,
 
 /// The same for a regulator or an assistant.
 Ring pair_ring_of(const Event& event, Alert alert, const Place& place, Role hearer);
-
-/// What is past its deadline, or untouched for as long. Each is told once; a P0 or P1 that nobody
-/// has in hand rings, with each look.
-class LateExams {
- public:
-  /// @param rows What a node replies to QueryKind::exams, "late".
-  std::vector<Ring> take(const std::vector<replies::ExamRow>& rows, Role hearer);
-
- private:
-  std::set<std::string> told_;  ///< by their numbers
-};
 
 }  // namespace vigie::cli

@@ -8,6 +8,7 @@
 #include "messages/workflow/actions.hpp"
 #include "messages/workflow/report_view.hpp"
 #include "nodes/vigie/common/text_input.hpp"
+#include "nodes/vigie/text/wait_text.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -50,6 +51,25 @@ constexpr TypedWord typed_words[] = {
     {"unsent_revision", "non-envoye"},
     {"wrong_chart", "dossier"},
     {"ai_result", "ia"},
+    // The waits that are not tasks.
+    {"order", "annonce"},
+    {"regulator", "regulation"},
+    {"protocol", "protocole"},
+    {"answer", "reponse"},
+    {"scan", "debut"},
+    {"images", "acquisition"},
+    {"more_images", "complement"},
+    {"hold", "reprise"},
+    {"transfer", "transfert"},
+    {"reader", "attribution"},
+    {"report", "lecture"},
+    {"final_report", "signature"},
+    {"delivery", "reception"},
+    {"filing", "integration"},
+    {"instruction", "consigne"},
+    {"message", "non-lu"},
+    {"cancellation", "annulation"},
+    {"late_report", "arbitrage"},
     // Regions and skills: `chest` is both.
     {"head", "tete"},
     {"neck", "cou"},
@@ -129,9 +149,15 @@ std::string task_decided_by(std::string_view name, const std::string& exam) {
   return "annuler " + exam + " MOTIF ou maintenir " + exam + " MOTIF";
 }
 
-std::string task_typed(std::string_view name, const std::string& exam) {
+std::string task_typed(std::string_view name, const std::string& exam, Role hearer) {
   const std::string decided = task_decided_by(name, exam);
   if (!decided.empty()) return decided;
+  if (name == "call_technologist") return "transmis " + exam + " A_QUI";
+  if (name == "critical_result" || name == "call_hospital" || name == "phone_preliminary") {
+    return permits(ActionName::tell_result, hearer)
+               ? "dire " + exam + " A_QUI TEXTE"
+               : fmt::format("fait {} {} A_QUI", exam, task_word(name));
+  }
   if (name == "unsent_revision") {
     return fmt::format(
         "son auteur le reprend par completer {0} ou rectifier {0} ; pour y renoncer : fait {0} "
@@ -152,13 +178,16 @@ std::string task_text(const replies::TaskRow& task, const std::string& exam,
   using enum TaskKind;
   static const std::set calls = {call_hospital,  call_technologist, critical_result,
                                  phone_hospital, phone_preliminary, refused_message,
-                                 order_awaited,  unapproved_scan,   wrong_chart};
+                                 order_awaited,  unapproved_scan,   wrong_chart,
+                                 find_patient,   images_stalled,    study_gone};
   const std::string name = task.extras.name("task", task.task);
-  return fmt::format("{}{} ({}{}{})", in_french(Group::task, name),
-                     calls.contains(task.task) && !phone.empty() ? " au " + phone : "",
+  const std::string& number = task.phone.empty() ? phone : task.phone;
+  std::string call = calls.contains(task.task) && !number.empty() ? " au " + number : "";
+  for (const replies::CallItem& item : task.say) call += " « " + call_item_text(item) + " »";
+  return fmt::format("{}{} ({}{}{})", in_french(Group::task, name), call,
                      in_french(Group::role, task.extras.name("owner", task.owner)),
                      task.overdue ? ", EN RETARD" : "",
-                     may_close(hearer, task.owner) ? " ; " + task_typed(name, exam) : "");
+                     may_close(hearer, task.owner) ? " ; " + task_typed(name, exam, hearer) : "");
 }
 
 std::string report_said(std::string_view kind) {
@@ -257,7 +286,7 @@ std::string typed_next(const Event& event, Role hearer, const std::string& exam)
   const bool is_authors = task == TaskKind::ai_result &&
                           (is_final(event.state) || event.state == ExamState::preliminary);
   return may_close(hearer, is_authors ? Role::reader : owner_of(task))
-             ? task_typed(event.text, exam)
+             ? task_typed(event.text, exam, hearer)
              : std::string();
 }
 

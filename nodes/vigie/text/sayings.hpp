@@ -28,15 +28,16 @@ std::string bell_for(Alert alert);
 /// ", CÔTÉ GAUCHE", to append to a line about an exam; empty if `side` is.
 std::string side_text(std::string_view side);
 
-/// What `fait` takes for it: "manipulateur".
+/// What `fait` takes for a task, and `differer` for a wait: "manipulateur".
 std::string task_word(std::string_view name);
 /// What is typed to decide a task that is not over by being called done: "garder GAP-7K2Q MOTIF ou
 /// donner GAP-7K2Q A_QUI". Empty: `fait` closes it.
 std::string task_decided_by(std::string_view name, const std::string& exam);
-/// What is typed about it: as above, or "fait GAP-7K2Q manipulateur COMMENTAIRE".
-std::string task_typed(std::string_view name, const std::string& exam);
-/// "appeler le manipulateur (assistant, EN RETARD ; fait GAP-7K2Q manipulateur COMMENTAIRE)"
-/// @param phone Of its hospital; empty: not known.
+/// What `hearer` types about it: as above, the record of a call, or "fait GAP-7K2Q patient
+/// COMMENTAIRE".
+std::string task_typed(std::string_view name, const std::string& exam, Role hearer);
+/// The task, the number to call, what to say, its owner and the command that ends it.
+/// @param phone Of its hospital, for a task without its own; empty: not known.
 /// @param hearer What is typed is told to who may type it.
 std::string task_text(const replies::TaskRow& task, const std::string& exam,
                       const std::string& phone = {}, Role hearer = Role::duty_head);

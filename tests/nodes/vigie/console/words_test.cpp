@@ -30,7 +30,7 @@ struct ActionCommands : ::testing::Test {
         {"IMAGES", "12"},        {"ETABLISSEMENT", "ch-gap"},
         {"LECTEUR", "101"},      {"[@LECTEUR]", "@101"},
         {"TACHE", "critique"},   {"COMPETENCE", "neuro"},
-        {"REGION", "tete"}};
+        {"REGION", "tete"},      {"MINUTES", "10"}};
     std::vector<std::string> words = support::split(usage, " ");
     for (std::string& word : words) {
       if (values.contains(word)) word = values.at(word);
@@ -69,6 +69,8 @@ TEST_F(ActionCommands, TheTableFixesSomeMembersAndTheLineGivesTheOthers) {
   const std::pair<const char*, Command> cases[] = {
       {"annuler N parti", AnswerCancel{exam, true, "parti"}},
       {"maintenir N en cours", AnswerCancel{exam, false, "en cours"}},
+      {"differer N debut 20 intubation", DeferWait{exam, "scan", 20, "intubation"}},
+      {"transmis N M. Roux", RecordCall{exam, "M. Roux", before_first_instruction}},
       {"desepingler N erreur", Pin{exam, false, "erreur"}},
       {"garder N urgent", HandOver{{exam, {}}, true, "urgent"}},
       {"autre-patient N", CloseTask{exam, TaskKind::identity, "un autre patient"}},

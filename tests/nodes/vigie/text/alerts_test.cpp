@@ -4,7 +4,6 @@
 #include <memory>
 
 #include "nodes/vigie/text/rings.hpp"
-#include "tests/nodes/vigie/sample_replies.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -59,21 +58,6 @@ TEST(ConsoleAlerts, AHospitalThatAsksForAP0AlertsAndSaysWhatToType) {
             printed_alert + " ; urgence 7 p0 MOTIF");
   EXPECT_EQ(pair_ring_of(wish_for_p0(), Alert::alarm, Place{}, Role::assistant).text,
             printed_alert);
-}
-
-TEST(LateExams, AreRaisedOnceAndUrgentOnesUntilClaimed) {
-  std::vector<replies::ExamRow> rows = {sample_exam("A", ExamState::ready),
-                                        sample_exam("B", ExamState::ready)};
-  rows[0].urgency = Urgency::p0;
-  LateExams late;
-  ASSERT_EQ(late.take(rows, Role::duty_head).size(), 2u);
-  const auto again = late.take(rows, Role::duty_head);
-  ASSERT_EQ(again.size(), 1u);
-  EXPECT_TRUE(again[0].text.starts_with("\aEN RETARD : A p0 en attente d'un lecteur"));
-  rows[0].state = ExamState::reading;
-  EXPECT_TRUE(late.take(rows, Role::duty_head).empty());
-  EXPECT_TRUE(late.take({}, Role::duty_head).empty());
-  EXPECT_EQ(late.take(rows, Role::duty_head).size(), 2u) << "late once more";
 }
 
 }  // namespace

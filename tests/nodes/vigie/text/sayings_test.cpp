@@ -130,7 +130,7 @@ TEST(Sayings, WhatIsToBeDecidedIsNotCalledDone) {
 TEST(Sayings, TheClosingCommandIsHiddenFromOtherRoles) {
   const auto task = sample_task(TaskKind::critical_result);
   EXPECT_EQ(task_text(task, "A", "", Role::regulator),
-            "RÉSULTAT CRITIQUE à transmettre (assistant ; fait A critique COMMENTAIRE)");
+            "RÉSULTAT CRITIQUE à transmettre (assistant ; dire A A_QUI TEXTE)");
   EXPECT_EQ(task_text(task, "A", "", Role::site_lead),
             "RÉSULTAT CRITIQUE à transmettre (assistant)");
   EXPECT_FALSE(may_close(Role::reader, Role::assistant));

@@ -1,0 +1,210 @@
+// What every console does about waits, instructions to a hospital and critical results.
+#include <algorithm>
+#include <utility>
+
+#include "actors/core/room/rules/levels.hpp"
+#include "messages/types/base/limits.hpp"
+#include "nodes/vigie/common/exam_list.hpp"
+#include "nodes/vigie/console/desk.hpp"
+
+namespace vigie::cli {
+namespace {
+
+std::vector<replies::CallItem> result_to_say(const replies::ExamRow& exam) {
+  for (const replies::TaskRow& task : exam.tasks) {
+    if (task.task != TaskKind::call_technologist && !task.say.empty()) return task.say;
+  }
+  return {};
+}
+
+/// The same for a list's row, which shortens long texts, and for the details.
+std::string result_fingerprint(const replies::ExamRow& exam) {
+  std::string text = exam.critical_result ? exam.critical_result->finding : "";
+  for (const replies::CallItem& item : result_to_say(exam))
+    text += std::string(name_of(item.kind)) + item.text.substr(0, limits::message_bytes - 4);
+  return text;
+}
+
+}  // namespace
+
+/// A wait changes its stage without an event. A centre that is cut off has only an outdated list.
+void Console::poll_waits() {
+  if (!waits_ || is_asking_waits_ || client_->now() < ask_waits_at_) return;
+  if (!client_->works_alone() && (is_hosted() || is_cut_off() || !client_->is_connected())) return;
+  is_asking_waits_ = true;
+  ask_waits_at_ = client_->now() + 5_s;
+  Query due{0, QueryKind::exams, "due", {}};
+  due.role = waits_->role();
+  send_query(std::move(due), [this](const QueryReply& reply) {
+    is_asking_waits_ = false;
+    has_waits_ = reply.code == Errc::ok;  // an older node refuses the filter
+    const auto list = replies::read<replies::ExamList>(json_in(reply));
+    if (has_waits_) announce_waits(list);
+    // A long list costs the node more: a full one is read every 25 seconds.
+    waits_rest_until_ = client_->now() + 25_ms * static_cast<std::int64_t>(list.exams.size());
+    ask_waits_at_ = std::max(ask_waits_at_, waits_rest_until_);
+  });
+}
+
+void Console::announce_waits(const replies::ExamList& list) {
+  const auto rows = most_urgent_first(list);
+  for (const auto& [exam, wait, alert] : waits_->take(rows)) {
+    emit_wait(exam, wait, alert);
+    if (wait.wait == name_of(TaskKind::critical_result)) show_critical(exam.id);
+  }
+}
+
+void Console::emit_wait(const replies::ExamRow& exam, const replies::WaitRow& wait, Alert alert) {
+  Json row = replies::to_json(exam);
+  row.erase("checked");
+  row.update({{"wait", wait.wait}, {"stage", name_of(wait.stage)}, {"alert", name_of(alert)}});
+  const bool is_late = wait.stage >= replies::WaitStage::duty_head;
+  emit(is_late ? "late" : "due", row, bell_for(alert) + due_wait_text(exam, wait, waits_->role()));
+  if (wait.wait == name_of(TaskKind::call_technologist)) note_printed(exam);
+  note_result(exam);
+}
+
+TableRow Console::waits_command() {
+  return {"retards", "tout ce qui est en retard et vous concerne", [this] {
+            Query due{0, QueryKind::exams, "due", {}};
+            due.role = waits_->role();
+            send_query(std::move(due), [this](const QueryReply& reply) { list_waits(reply); });
+          }};
+}
+
+void Console::list_waits(const QueryReply& reply) {
+  if (reply.code != Errc::ok) return emit_usage("retards : ce centre ne donne pas cette liste");
+  const auto list = replies::read<replies::ExamList>(json_in(reply));
+  emit_staleness();
+  bool any = false;
+  for (const replies::ExamRow& exam : most_urgent_first(list)) {
+    for (const replies::WaitRow& wait : exam.waits) {
+      if (presentation::wait_alert(exam, wait, waits_->role()) == Alert::none) continue;
+      any = true;
+      emit_wait(exam, wait, Alert::notice);
+    }
+  }
+  if (!any) emit("empty", {}, "aucun retard");
+  emit_if_truncated(list);
+}
+
+Alert Console::with_waits(const Event& event, Alert alert) {
+  if (!waits_) return alert;
+  if (!has_waits_) return alert_without_waits(event, alert, waits_->role());
+  if (event.kind == EventKind::task_opened && alert != Alert::none) {
+    waits_->note_task(event.exam, event.text, alert);
+    ask_waits_at_ = waits_rest_until_;  // the list has what to say
+  }
+  return alert;
+}
+
+void Console::note_printed(const replies::ExamRow& exam, Role addressee) {
+  const auto pending = pending_instructions(exam, addressee);
+  if (pending.empty() && !exam.has(TaskKind::call_technologist)) return;
+  const std::uint32_t newest = pending.empty() ? before_first_instruction : pending.back().number;
+  PrintedInstructions& printed = printed_instructions_[exam.id];
+  printed.has_grown |= printed.through != 0 && newest > printed.through;
+  printed.through = std::max(printed.through, newest);
+}
+
+void Console::show_instructions(const replies::ExamRow& exam, Role addressee, bool is_asked) {
+  for (const replies::InstructionRow& one : pending_instructions(exam, addressee)) {
+    if (!is_asked && one.number <= printed_instructions_[exam.id].through) continue;
+    emit("instruction", json_with(one, "exam", exam.exam),
+         bell_for(one.needs_person && !is_asked ? Alert::chime : Alert::notice) + exam.exam +
+             " : CONSIGNE, " + call_item_text(one) +
+             (addressee == Role::none ? "" : " (à confirmer : vu " + exam.exam + ')'));
+  }
+  note_printed(exam, addressee);
+}
+
+void Console::open_instructions(const replies::ExamDetail& exam, Role addressee) {
+  const auto pending = pending_instructions(exam, addressee);
+  if (pending.empty() || !session_ || !is_interactive()) return;  // a program may show nothing
+  session_->send(AckInstructions{{exam.id, {}}, pending.back().number, true});
+  if (std::ranges::any_of(pending, &replies::InstructionRow::needs_person))
+    emit_usage(exam.exam + " : une consigne reste À CONFIRMER : vu " + exam.exam);
+}
+
+std::optional<std::uint32_t> Console::instructions_seen(const replies::ExamDetail& exam,
+                                                        Role addressee) {
+  const auto pending = pending_instructions(exam, addressee);
+  const PrintedInstructions printed = printed_instructions_[exam.id];
+  if (pending.empty()) return std::max(printed.through, before_first_instruction);
+  const bool may_have_come_during_call = addressee == Role::none && printed.has_grown;
+  if (printed.through >= pending.back().number && !may_have_come_during_call)
+    return printed.through;
+  show_instructions(exam, addressee, true);
+  printed_instructions_[exam.id].has_grown = false;
+  if (!is_interactive()) return printed.through != 0 ? printed.through : pending.back().number;
+  emit_usage(
+      "RIEN N'EST NOTÉ : voici les consignes actuelles. La même ligne encore : elle vaut "
+      "pour toutes");
+  return std::nullopt;
+}
+
+bool Console::confirm_instructions(const replies::ExamDetail& exam, Role addressee) {
+  if (pending_instructions(exam, addressee).empty()) return true;
+  const auto through = instructions_seen(exam, addressee);
+  if (through) send_and_report(*session_, AckInstructions{{exam.id, {}}, *through});
+  return through.has_value();
+}
+
+void Console::record_call(client::Session& session, const RecordCall& typed,
+                          const std::function<void(bool)>& then) {
+  const auto fail = [this, then](const std::string& text) {
+    if (!text.empty()) emit_usage(text);
+    if (then) then(false);
+  };
+  const auto record = [this, &session, typed, then, fail](const replies::ExamDetail& exam) {
+    constexpr TaskKind call = TaskKind::call_technologist;
+    // The room must also hear of a phoned hold that was lifted during the call.
+    if (pending_instructions(exam).empty() && !exam.has(call) &&
+        !printed_instructions_.contains(exam.id))
+      return fail(exam.exam + " : aucune consigne à transmettre ; un résultat se note par dire");
+    if (exam.has(call) && exam.to_hospital.empty() &&
+        !room::levels::tracks_instructions(client_->welcome().level))
+      return send_and_report(session, CloseTask{typed.exam, call, typed.to}, then);
+    const auto through = instructions_seen(exam, Role::none);
+    if (!through) return fail({});
+    printed_instructions_.erase(exam.id);
+    send_and_report(session, RecordCall{typed.exam, typed.to, *through}, then);
+  };
+  query<replies::ExamDetail>(place_.exam(typed.exam), record, fail);
+}
+
+void Console::note_result(const replies::ExamRow& exam) {
+  if (is_interactive() && !result_to_say(exam).empty())
+    printed_results_.try_emplace(exam.id, result_fingerprint(exam));
+}
+
+/// The command names no version, so it would also settle one that was signed during the call.
+void Console::tell_result(client::Session& session, const TellResult& typed,
+                          const std::function<void(bool)>& then) {
+  const auto printed = printed_results_.extract(typed.exam);
+  if (!printed) return send_and_report(session, typed, then);
+  const auto check = [this, &session, typed, then, before = printed.mapped()](const auto& exam) {
+    const auto items = result_to_say(exam);
+    if (items.empty() || result_fingerprint(exam) == before)
+      return send_and_report(session, typed, then);
+    show_critical(exam);
+    for (const replies::CallItem& item : items) emit_usage("  " + call_item_text(item));
+    emit_usage(
+        "RIEN N'EST NOTÉ : le résultat a changé. La même ligne encore : vous avez dit celui-ci");
+    note_result(exam);
+    if (then) then(false);
+  };
+  query_exam_or_empty(place_.exam(typed.exam), check);
+}
+
+void Console::show_critical(const replies::ExamDetail& exam) const {
+  if (!exam.critical_result) return;
+  emit("critical", json_with(*exam.critical_result, "exam", exam.exam),
+       exam.exam + " : " + critical_line(exam, Language::french));
+}
+
+void Console::show_critical(ExamId exam) const {
+  fetch_exam(exam, [this](const auto& details) { show_critical(details); });
+}
+
+}  // namespace vigie::cli
