@@ -48,14 +48,23 @@ groups:
       - record: vigie:establishments_slow:max
         expr: max by (urgency) (vigie_establishments_slow and on (site) vigie:node_current) or vigie:establishments_slow:max
 
+      # No other centre can be in service, since those that do not answer are no majority. Otherwise this Prometheus may
+      # be cut off with its node, in whose outdated shared room every exam under way would become overdue.
+      - record: vigie:service_stopped
+        expr: >-
+          2 * count(vigie_raft_role{role!="learner"} == 1) >= max(vigie_raft_voters) unless on () vigie:node_current
+
       # Each node's own rows and those of nodes in service; without service, also the urgent ones of the freshest node.
       # A row stays until a node that knows its scope no longer lists it, or its centre is removed.
+      # Other nodes have only a summary of a local room, without its deferrals, so its own node's word on waits prevails.
       - record: vigie:listed
         expr: >-
           max without (site, instance, job) ((vigie_problem and on (site, scope) vigie_problems_known == 1)
-          or (vigie_problem and on (site) vigie_problems_known{scope="federation"} == 1)
-          or (vigie_problem{kind=~".*_waits|urgent_undelivered|nobody_reads|duty_lost|halted|quarantined|time_.*"}
-          and on (site) vigie:node_freshest unless on () vigie:node_current))
+          or (vigie_problem and on (site) vigie_problems_known{scope="federation"} == 1
+          unless (vigie_problem{kind="exam_waits"} and on (scope) vigie_problems_known == 1))
+          or (vigie_problem{kind=~"exam_waits|request_waits|urgent_undelivered|nobody_reads|duty_lost|halted|quarantined|time_.*"}
+          and on (site) vigie:node_freshest unless on () vigie:node_current)
+          or (vigie_problem{kind=~".*_waits"} and on (site) vigie:node_freshest and on () vigie:service_stopped))
           or (vigie:listed unless on (scope) (vigie_problems_known == 1
           or (vigie:listed unless on (scope) vigie_problems_known and on () vigie_problems_known{scope="federation"} == 1)))
       # The same under the alerts' label names. Each alert keeps the one that fits its subject.
@@ -233,11 +242,44 @@ groups:
             reader{{ with $labels.site }} in the local room of {{ . }}{{ end }}.
           runbook: ops/docs/runbook-alerts.md#vigieexamwaits
       - alert: VigieRequestWaits
-        expr: max by (urgency) (vigie:problem{kind="request_waits"})
+        expr: max by (site, urgency) (vigie:problem{kind="request_waits"})
         labels: {severity: detail, team: clinical, detail: An urgent request is waiting too long for a regulator}
         annotations:
-          summary: "No regulator has claimed an urgent request ({{ $labels.urgency }}) for {{ humanizeDuration $value }}."
+          summary: >-
+            An urgent request ({{ $labels.urgency }}) has waited {{ humanizeDuration $value }} for a
+            regulator{{ with $labels.site }} in the local room of {{ . }}{{ end }}.
           runbook: ops/docs/runbook-alerts.md#vigierequestwaits
+      # VigieHospitalWaits is a ticket about turnaround times.
+      - alert: VigieScanWaits
+        expr: max by (site, urgency) (vigie:problem{kind="hospital_waits"})
+        labels: {severity: detail, team: clinical, detail: Phone the hospital for its overdue answer or images}
+        annotations:
+          summary: "An urgent exam ({{ $labels.urgency }}) has waited {{ humanizeDuration $value }} for its hospital."
+          runbook: ops/docs/runbook-alerts.md#vigiescanwaits
+      - alert: VigieReadingWaits
+        expr: max by (site, urgency) (vigie:problem{kind="reading_waits"})
+        labels: {severity: detail, team: clinical, detail: Its report is overdue. Phone the reader or take the exam over}
+        annotations:
+          summary: "An urgent exam ({{ $labels.urgency }}) has waited {{ humanizeDuration $value }} for its report."
+          runbook: ops/docs/runbook-alerts.md#vigiereadingwaits
+      - alert: VigieCallWaits
+        expr: max by (site, urgency) (vigie:problem{kind="call_waits"})
+        labels: {severity: detail, team: clinical, detail: Nobody has phoned an instruction or a result to its hospital}
+        annotations:
+          summary: "A call about an urgent exam ({{ $labels.urgency }}) has waited {{ humanizeDuration $value }}."
+          runbook: ops/docs/runbook-alerts.md#vigiecallwaits
+      - alert: VigieCriticalWaits
+        expr: max by (site, urgency) (vigie:problem{kind="critical_waits"})
+        labels: {severity: detail, team: clinical, detail: A critical result has not reached the doctor. Phone it now}
+        annotations:
+          summary: "A critical result has waited {{ humanizeDuration $value }} to reach the doctor."
+          runbook: ops/docs/runbook-alerts.md#vigiecriticalwaits
+      - alert: VigieTaskWaits
+        expr: max by (site, urgency) (vigie:problem{kind="task_waits"})
+        labels: {severity: detail, team: clinical, detail: A hold or a task is overdue. Open the duty screen}
+        annotations:
+          summary: "A hold or a task of an urgent exam ({{ $labels.urgency }}) has lasted {{ humanizeDuration $value }}."
+          runbook: ops/docs/runbook-alerts.md#vigietaskwaits
       - alert: VigieNobodyReads
         expr: max(vigie:problem{kind="nobody_reads"})
         for: 1m
@@ -488,11 +530,12 @@ groups:
           runbook: ops/docs/runbook-alerts.md#vigiephonehospital
       - alert: VigieStaffNeeded
         expr: >-
-          vigie:cause{cause=~"Vigie(ExamWaits|RequestWaits|NobodyReads|DutyLost)"}
+          vigie:cause{cause=~"Vigie((Exam|Request|Scan|Reading|Call|Critical|Task)Waits|NobodyReads|DutyLost)"}
         labels: {severity: page, team: clinical}
         annotations:
           summary: >-
-            Call in staff{{ with $labels.urgency }} for a {{ . }}{{ end }}{{ with $labels.site }} at {{ . }}{{ end }}.
+            {{ if match "Exam|Request|Nobody|Duty" $labels.cause }}Call in staff{{ else }}Action is needed{{ end -}}
+            {{ with $labels.urgency }} for a {{ . }}{{ end }}{{ with $labels.site }} at {{ . }}{{ end }}.
             {{ $labels.detail }} ({{ $labels.cause }}).
           link: *link
           second_link: *second_link
@@ -755,18 +798,24 @@ groups:
 
   - name: vigie-guard
     rules:
+      # The next two are silent while nothing in their queue is due, as after a deferral. Nodes of release 0.3.0 do not
+      # export this, and the age alone then decides.
+      - record: vigie:waits_due:max
+        expr: max by (wait, urgency, stage) (vigie_waits_due{room="shared"} and on (site) vigie:node_current)
       - alert: VigieExamWaits
         expr: >-
-          vigie:exam_oldest_wait_seconds:max{urgency="p2"} > 2700
-          or vigie:exam_oldest_wait_seconds:max{urgency="p3"} > 7200
+          (vigie:exam_oldest_wait_seconds:max{urgency="p2"} > 2700
+          or vigie:exam_oldest_wait_seconds:max{urgency="p3"} > 7200)
+          unless sum by (urgency) (vigie:waits_due:max{wait="reader"}) == 0
         labels: {severity: ticket, team: clinical}
         annotations:
           summary: An exam ({{ $labels.urgency }}) has waited {{ humanizeDuration $value }} for a reader.
           runbook: ops/docs/runbook-alerts.md#vigieexamwaits
       - alert: VigieRequestWaits
         expr: >-
-          vigie:exam_oldest_request_seconds:max{urgency="p2"} > 1800
-          or vigie:exam_oldest_request_seconds:max{urgency="p3"} > 3600
+          (vigie:exam_oldest_request_seconds:max{urgency="p2"} > 1800
+          or vigie:exam_oldest_request_seconds:max{urgency="p3"} > 3600)
+          unless sum by (urgency) (vigie:waits_due:max{wait="regulator"}) == 0
         labels: {severity: ticket, team: clinical}
         annotations:
           summary: No regulator has claimed a request ({{ $labels.urgency }}) for {{ humanizeDuration $value }}.

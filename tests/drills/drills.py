@@ -2,10 +2,11 @@
 from centres import FIVE, LOST, WATCHED
 from local_rooms import ALONE, RETURN
 from machines import AUDIT, CANARY, DATA, DISKS
+from overdue import OVERDUE
 from people import LISTENERS, METRICS, HOSPITALS, OFFERS, REQUESTS, URGENT, WAITS
 
 SCENES = (LOST, FIVE, WATCHED, DISKS, CANARY, DATA, LISTENERS, URGENT, REQUESTS, WAITS, METRICS, OFFERS,
-          HOSPITALS, AUDIT, ALONE, RETURN)
+          HOSPITALS, AUDIT, ALONE, RETURN, OVERDUE)
 #: Alerts that nobody can set off on one machine, and why.
 NOT_HERE = {
     **dict.fromkeys(("VigiePacsNotWatched", "VigiePacsSilent", "VigiePacsGatewayFails",

@@ -230,7 +230,8 @@ WAITS = Scene("waits", ("lyon",), (
          {"severity": "ticket"}, grows=120, shorter={"> 2700": "> 120"})),
     (Drill("VigieExamWaits", vital_exam_waits, (
         At(OFFICE, "vigie exams open"), At(OFFICE, "vigie why LYS-001Q"), neuro_sits, neuro_accepts),
-        {"severity": "detail"}, grows=300),)))
+        {"severity": "detail"}, grows=300),)),
+    lambda stage: stage.edit("directory.toml", ('target_p2 = .*', 'target_p2 = "2 min"')))
 
 
 # --- figures of the guard -------------------------------------------------------------------------

@@ -78,15 +78,19 @@ def hospital_listens(stage: Stage) -> None:
         stage.log_file("hospital"))
 
 
-def ready(stage: Stage, number: str, urgency: str) -> dict[str, str]:
-    """An exam that waits for a reader."""
-    found = exam(stage, number, "-e", "ch-gap", "--images-complete", "--images", "9")
+def protocol(stage: Stage, found: str, urgency: str) -> None:
     with CLAIMING:
         desk = stage.desk("201", "regulate")
         desk.type(f"prendre {found}")
         desk.hears("claimed", exam=found)
         desk.type(f"accepter CRANE-TDM v2 {urgency}")
         desk.hears("accepted", exam=found)
+
+
+def ready(stage: Stage, number: str, urgency: str) -> dict[str, str]:
+    """An exam that waits for a reader."""
+    found = exam(stage, number, "-e", "ch-gap", "--images-complete", "--images", "9")
+    protocol(stage, found, urgency)
     stage.waiting[urgency] = found
     return {"LYS-001Q": found, "LECTEUR": "102"}
 

@@ -131,7 +131,7 @@ class Stage(Target):  # type: ignore[misc]
         for site, own in zip(self.sites, cluster):
             folder = self.watch_folder(site)
             self.beside(f"prometheus-{site}", "prometheus", f"--config.file={folder}/prometheus.yml",
-                        f"--storage.tsdb.path={folder}/data",
+                        f"--storage.tsdb.path={folder}/tsdb",
                         f"--web.listen-address=127.0.0.1:{self.watch_port(site, PROMETHEUS)}")
             self.beside(f"prometheus-alertmanager-{site}",
                         *alertmanager_command(folder, self.watch_port(site, ALERTMANAGER), own, cluster))

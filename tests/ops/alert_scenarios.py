@@ -30,6 +30,10 @@ KINDS: dict[str, tuple[str, int, dict[str, str]]] = {
     'resend_needed': ('ResendNeeded', 0, DAX | {'centre': 'nice'}),
     'exam_waits': ('ExamWaits', 0, {'urgency': 'p0'}),
     'request_waits': ('RequestWaits', 0, {'urgency': 'p1'}),
+    'hospital_waits': ('ScanWaits', 0, {'urgency': 'p0'}),
+    'reading_waits': ('ReadingWaits', 0, {'urgency': 'p0'}),
+    'call_waits': ('CallWaits', 0, {'urgency': 'p1'}), 'task_waits': ('TaskWaits', 0, {'urgency': 'p1'}),
+    'critical_waits': ('CriticalWaits', 0, {'urgency': 'p2'}),
     'nobody_reads': ('NobodyReads', 1, {}), 'duty_lost': ('DutyLost', 0, {})}
 TICKET_KINDS: dict[str, tuple[str, int, dict[str, str]]] = {
     'link_relayed': ('LinkRelayed', 2, ABOUT_NICE), 'clock_wrong': ('ClockWrong', 2, ABOUT_NICE),
@@ -57,6 +61,8 @@ class Scenario:
             self.add('up', up, job='vigie-board', site=site, instance=site)
             self.export(site, 'vigie_board_ready', serves, job='vigie-board', instance=site)
             self.export(site, 'vigie_in_service', serves)
+            self.export(site, 'vigie_raft_role', [1] * len(up), role='follower')
+            self.export(site, 'vigie_raft_voters', [len(SITES)] * len(up))
             self.export(site, 'vigie_raft_applied_index', [10 - SITES.index(site)] * len(up))
             self.export(site, 'vigie_problems_known', serves, scope='federation')
             for scope in SITES:
@@ -145,6 +151,39 @@ def witnesses() -> Iterator[Scenario]:
            .lists('board_down', always).counts(6, f'count_over_time({PAGES}[1d]) == 6', 1))
 
 
+def waits() -> Iterator[Scenario]:
+    always = range(99)
+    kinds = [kind for kind in KINDS if kind.endswith('_waits')]
+    each = Scenario('each cause of a wait is its own page, in each room', len(kinds))
+    for minute, kind in enumerate(kinds, 1):
+        each.lists(kind, range(minute, 99), urgency='p0').lists(kind, range(minute, 99), urgency='p0', **NICE)
+        each.fires(minute, 'StaffNeeded', 2 * minute)
+    yield each
+    for side, away in (('the others', ()), ('its own Prometheus', ('lyon', 'nice'))):
+        cut = Scenario(f'seen by {side}, a cut-off centre pages only for work in its local room', 2,
+                       dict.fromkeys(away, always), {'pau': always})
+        for kind in ('hospital_waits', 'reading_waits', 'call_waits', 'critical_waits', 'task_waits'):
+            cut.lists(kind, always, 'pau').lists(kind, always, 'pau', centre='pau', scope='pau')
+        yield cut.has_paged(5).counts(2, 'ALERTS{severity="page",team="clinical",site="pau"}', 5)
+    yield (Scenario('a critical result pages while the service has stopped', 2, {'nice': always},
+                    dict.fromkeys(SITES, always)).lists('critical_waits', always, 'lyon').has_paged(1))
+    yield (Scenario("a local room's summary counts only without its node", 3, {'nice': range(2, 99)})
+           .lists('exam_waits', always, 'lyon', **NICE).fires(1, 'ExamWaits', 0).fires(3, 'ExamWaits'))
+    for alert, age, wait in (('ExamWaits', 'wait', 'reader'), ('RequestWaits', 'request', 'regulator')):
+        one = Scenario(f'a deferral silences the ticket {alert}', 3)
+        one.export('lyon', f'vigie_exam_oldest_{age}_seconds', [3000] * 4, urgency='p2')
+        for room, counts in (('shared', ['_', 1, 0, 1]), ('local', ['_', 1, 1, 1])):  # first an older node
+            one.export('lyon', 'vigie_waits_due', counts, room=room, wait=wait, urgency='p2')
+        yield one.fires(0, alert).fires(1, alert).fires(2, alert, 0).fires(3, alert)
+    yield (Scenario('a page for a local request names its centre', 1, {'lyon': always})
+           .lists('request_waits', always, **NICE)
+           .expect_page('VigieStaffNeeded', 'Call in staff for a p1 at nice. An urgent request is waiting '
+                        'too long for a regulator (VigieRequestWaits).',
+                        'pau/#federation?alert=VigieRequestWaits&subject=nice', team='clinical', site='nice',
+                        urgency='p1', cause='VigieRequestWaits',
+                        detail='An urgent request is waiting too long for a regulator'))
+
+
 def merged_pages() -> Iterator[Scenario]:
     always = range(99)
     cut = Scenario('a long cut is one page for each role', 14, unserved={'nice': always})
@@ -223,5 +262,5 @@ def dashboard() -> Scenario:
 
 
 def scenario_cases() -> list[dict[str, Any]]:
-    return [one.case for one in (*each_kind(), *witnesses(), *merged_pages(), *links(), dashboard(),
-                                 failed_notifications())]
+    return [one.case for one in (*each_kind(), *witnesses(), *waits(), *merged_pages(), *links(),
+                                 dashboard(), failed_notifications())]

@@ -237,7 +237,7 @@ class Cluster(unittest.TestCase):
 
     def calls(self) -> collections.Counter[str]:
         return collections.Counter(
-            ' '.join(filter(None, map(row.get, ('who', 'alertname', 'site', 'establishment'))))
+            ' '.join(filter(None, map(row.get, ('who', 'alertname', 'site', 'establishment', 'cause'))))
             for row in read_calls(str(self.folder / 'calls')))
 
     def pages(self, *expected: str) -> dict[str, int]:
@@ -279,6 +279,13 @@ class Cluster(unittest.TestCase):
                   {'alertname': 'VigieStaffNeeded', 'team': 'clinical'})
         expected += ['duty-head-phone VigieStaffNeeded', *both('VigieUrgentReportUndelivered ch-pau')]
         self.assertEqual(self.pages(*expected), dict.fromkeys(expected, 1))
+
+        # Neither these faults nor another wait's page hides a wait, and the earlier page is not repeated.
+        for cause in ('VigieReadingWaits', 'VigieCriticalWaits'):
+            self.fire('marseille', down('lyon'), {'alertname': 'VigieStaffNeeded', 'team': 'clinical',
+                                                  'site': 'lyon', 'urgency': 'p0', 'cause': cause})
+            expected.append(f'duty-head-phone VigieStaffNeeded lyon {cause}')
+            self.assertEqual(self.pages(*expected), dict.fromkeys(expected, 1))
 
 
 if __name__ == '__main__':
