@@ -1,13 +1,15 @@
 #!/usr/bin/python3
-"""ops/reference.py: rewrites the lists of ops/docs/json-keys.md from the sources.
+"""ops/reference.py: rewrites the lists of ops/docs/json-keys.md and ops/docs/waits.md from the sources.
 
 A marker on a line of its own generates the lines up to the next empty one:
   <!--replies:QUERY=STRUCT,...-->  for each struct of messages/replies, what its OpenAPI schema omits
+  <!--waits:MACRO-->               a table of the rows of waits.inc that use WAIT or TASK_WAIT
 A marker inside a line generates the `keys`, separated by commas, that follow it:
   <!--struct:STRUCT-->         those of a struct in messages/replies
   <!--code:FILE:NAME,...-->    those that these functions or classes of FILE.cpp write
   <!--op:NAME-->               those that the consoles write inside a call of emit("NAME", ...)
 """
+import csv
 import functools
 import re
 import sys
@@ -16,11 +18,13 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[1]
 PAGE = ROOT / "ops/docs/json-keys.md"
+WAITS_PAGE = ROOT / "ops/docs/waits.md"
 sys.dont_write_bytecode = True
 sys.path.append(str(ROOT / "messages/replies/generator"))
 from reply_headers import Member, Replies, Struct  # noqa: E402
 
 BLOCK = re.compile(r"(?m)^<!--replies:(\S+)-->\n(?:.+\n)*")
+WAITS = re.compile(r"(?m)^<!--waits:(\w+)-->\n(?:.+\n)*")
 INLINE = re.compile(r"<!--(struct|code|op):(\S+?)-->(?:`\w+`(?:, `\w+`)*)?")
 #: After `{"word",` these show a list of words or a table of their meanings, and not a JSON value.
 NOT_A_VALUE = r'\s*(?:"[^"]*",|"[^"]*\s[^"]*"\}|[A-Z]\w+::\w+\}|\w+_help,|"en"\})'
@@ -103,6 +107,29 @@ def emitted_keys() -> dict[str, list[str]]:
     return emitted
 
 
+def macro_rows(file: str, macro: str) -> list[list[str]]:
+    """The arguments of each use of the macro in an .inc file."""
+    uses = re.findall(rf'(?m)^{macro}\(((?:"[^"]*"|[^")])*)\)', (ROOT / file).read_text("utf-8"))
+    if not uses:
+        raise KeyError(macro)
+    return list(csv.reader((" ".join(use.split()) for use in uses), skipinitialspace=True))
+
+
+def wait_table(marker: re.Match[str]) -> str:
+    rows = macro_rows("actors/core/views/waits.inc", marker[1])
+    if marker[1] == "TASK_WAIT":
+        owners = {name: owner for name, owner in macro_rows("messages/types/tasks.inc", "TASK")}
+        rows = [[name, owners[name], "task", *rest] for name, *rest in rows]
+    sections = {row[0]: row[5] for row in macro_rows("messages/workflow/problem_kinds.inc", "PROBLEM")}
+    lines = [f"<!--waits:{marker[1]}-->", "| Wait | For | Owner | Schedule | Pages as | Remedies |",
+             "|---|---|---|---|---|---|"]
+    for name, owner, schedule, problem, remedies, what in rows:
+        page = "never" if problem == "none" else f"[`{problem}`](runbook-alerts.md#{sections[problem]})"
+        lines.append(f"| `{name}` | {what} | {owner.replace('_', ' ')} | `{schedule}` | {page} | "
+                     f"{quoted(remedies.split())} |")
+    return "\n".join([*lines, ""])
+
+
 def regenerated(page: str) -> str:
     """A marker that names nothing in the sources raises KeyError."""
     replies = ReplyKeys()
@@ -124,10 +151,11 @@ def regenerated(page: str) -> str:
             raise KeyError(name)
         return f"<!--{kind}:{name}-->{quoted(keys)}"
 
-    return INLINE.sub(inline, BLOCK.sub(block, page))
+    return INLINE.sub(inline, BLOCK.sub(block, WAITS.sub(wait_table, page)))
 
 
 if __name__ == "__main__":
     if sys.argv[1:]:
         sys.exit(__doc__)
-    PAGE.write_text(regenerated(PAGE.read_text("utf-8")), "utf-8")
+    for target in (PAGE, WAITS_PAGE):
+        target.write_text(regenerated(target.read_text("utf-8")), "utf-8")

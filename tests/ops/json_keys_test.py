@@ -7,7 +7,8 @@ import unittest
 
 sys.dont_write_bytecode = True
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / 'ops'))
-from reference import INLINE, PAGE, ROOT, emitted_keys, regenerated, sources, written_keys  # noqa: E402
+from reference import (INLINE, PAGE, ROOT, WAITS_PAGE, emitted_keys, macro_rows, regenerated,  # noqa: E402
+                       sources, written_keys)
 
 #: Files with words for people, or with keys that have a page of their own.
 LEFT_OUT = {'capacity_command', 'capacity_text', 'demonstration', 'kpi_table', 'sayings', 'keystrokes',
@@ -30,6 +31,13 @@ class Reference(unittest.TestCase):
 
     def test_the_generated_lists_are_current(self) -> None:
         self.assertEqual(self.page.splitlines(), regenerated(self.page).splitlines(), 'run ops/reference.py')
+
+    def test_the_waits_are_current_and_each_schedule_has_its_times(self) -> None:
+        page = WAITS_PAGE.read_text('utf-8')
+        self.assertEqual(page.splitlines(), regenerated(page).splitlines(), 'run ops/reference.py')
+        times = page.partition('\n## Default times\n')[2].partition('\n## ')[0]
+        self.assertEqual(set(re.findall(r'(?m)^\| `(\w+)`', times)),
+                         {row[2] for row in macro_rows('actors/core/views/waits.inc', 'WAIT')})
 
     def test_a_stale_list_is_rewritten_and_its_notes_are_kept(self) -> None:
         self.assertEqual(regenerated('| <!--op:side-->`gone`, `exam`. `note` |'),
