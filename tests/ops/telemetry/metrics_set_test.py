@@ -10,7 +10,8 @@ import re
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
-HANDLE = re.compile(r'^  (?:Counter|Gauge|Histogram)& (\w+) =|^  (?:Labelled<\w+>|GaugeSet) (\w+)(?: =|\{)', re.M)
+HANDLE = re.compile(r'^  (?:Counter|Gauge|Histogram)& (\w+) =|^  (?:Labelled<\w+>|GaugeSet) (\w+)(?: =|\{)',
+                    re.M)
 # Set through a member function of the metrics, which then is what the node has to call.
 THROUGH = {'role': 'set_role', 'digest': 'set_digest', 'digest_index': 'set_digest',
            'mode': 'set_mode'}
