@@ -6,11 +6,6 @@ namespace {
 constexpr std::uint32_t hospitals_begin = 100;
 constexpr GroupId all_centres{1};
 
-/// A kind's protocol; the same as a pathway where the exam is vital.
-std::string protocol_for(std::size_t kind, bool vital) {
-  return (vital ? "vital " : "") + std::string(kinds[kind].name);
-}
-
 Set<Modality> modalities() {
   Set<Modality> set;
   for (const Kind& kind : kinds) set.add(kind.modality);
@@ -30,6 +25,10 @@ void add_centre(Directory& d, const Centre& centre) {
 }  // namespace
 
 EstablishmentId hospital_of(std::uint16_t hospital) { return {hospitals_begin + hospital}; }
+
+std::string protocol_for(std::size_t kind, bool vital) {
+  return (vital ? "vital " : "") + std::string(kinds[kind].name);
+}
 
 Directory make_federation(const std::vector<Centre>& centres, const Rules& rules) {
   Directory d;

@@ -16,6 +16,8 @@ constexpr std::uint16_t centre_of(SiteId site) {
   return static_cast<std::uint16_t>(site.value - 1);
 }
 EstablishmentId hospital_of(std::uint16_t hospital);
+/// A kind's protocol; the same as a pathway where the exam is vital.
+std::string protocol_for(std::size_t kind, bool vital);
 
 /// Every centre reads for every hospital, all kinds of exams; they arrive made.
 Directory make_federation(const std::vector<Centre>& centres, const Rules& rules);

@@ -73,6 +73,7 @@ void add_burst(Draw& draw, Millis midnight, std::vector<Arrival>& out) {
   const std::int64_t count = draw.between(4, 10);
   for (std::int64_t i = 0; i < count; ++i) {
     out.push_back(make(draw, begin + Millis{draw.between(0, (15_min).value)}, hospital));
+    out.back().is_in_burst = true;
   }
 }
 

@@ -54,6 +54,7 @@ struct Arrival {
   std::uint16_t hospital = 0;  ///< [0, hospitals_count): the first sends most
   std::uint8_t kind = 0;       ///< of `kinds`
   Urgency urgency = Urgency::p2;
+  bool is_in_burst = false;
 };
 
 /// Exams expected in that hour of the day, in [0, 24).

@@ -4,10 +4,12 @@
 #include <fstream>
 #include <iostream>
 #include <iterator>
+#include <map>
 #include <optional>
 
 #include "tests/sim/night/figures.hpp"
 #include "tests/sim/night/reference.hpp"
+#include "tests/sim/night/week.hpp"
 
 namespace vigie::night {
 
@@ -18,6 +20,7 @@ struct NightOptions {
   bool weekend = false, no_bursts = false, isolated = false;
   std::string staffing, discipline = "guard";
   std::string csv, exams, staffing_out;
+  std::string alerts;  ///< a key of vital_habits
   ReferenceOptions reference;
 };
 
@@ -69,6 +72,17 @@ int run_one(const NightOptions& o, const LoadOptions& load, const Staffing& staf
   return 0;
 }
 
+const std::map<std::string, VitalHabit> vital_habits{{"sign", VitalHabit::sign},
+                                                     {"first-result", VitalHabit::first_result},
+                                                     {"defer", VitalHabit::defer}};
+
+int count_alerts(const NightOptions& o, const LoadOptions& load) {
+  const auto counts = run_week(load, o.rule, vital_habits.at(o.alerts));
+  if (!counts) return complain(usage, counts.error().what);
+  counts->print(std::cout);
+  return 0;
+}
+
 }  // namespace
 
 NightCommand::NightCommand(CLI::App& app)
@@ -114,6 +128,14 @@ NightCommand::NightCommand(CLI::App& app)
                    "number of seeds for the comparison with the study")
       ->check(CLI::Range(1, 1000))
       ->capture_default_str();
+  command_
+      ->add_option("--alerts", o.alerts,
+                   "run the whole workflow from a Monday, and count pages, alerts and calls; "
+                   "the value is what the reader of a P0 does before its target")
+      ->check(CLI::IsMember(vital_habits))
+      ->needs("--profile")
+      ->excludes("--staffing", "--order", "--isolated", "--weekend", "--csv", "--exams",
+                 "--staffing-out");
 }
 
 NightCommand::~NightCommand() = default;
@@ -128,6 +150,7 @@ int NightCommand::run() const {
   load.exams_per_day = o.exams_per_day;
   load.day = o.weekend ? Day::weekend : Day::weekday;
   load.bursts = !o.no_bursts;
+  if (!o.alerts.empty()) return count_alerts(o, load);
   Staffing staffing = o.isolated ? staffing_alone(load, o.rule, eight_centres())
                                  : staffing_for(load, o.rule, eight_centres());
   if (!o.staffing.empty()) {
