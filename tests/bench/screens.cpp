@@ -26,13 +26,12 @@ void Screens::run() {
     }
   });
   Poll polls[] = {{QueryKind::status, "", 1_s},
-                  {QueryKind::exams, "open", 1_s},
+                  {QueryKind::exams, "open", 1500_ms},  // as a list that is cut
                   {QueryKind::readers, "", 1_s},
                   {QueryKind::roster, "7", 1_s},
                   {QueryKind::incidents, "", 1_s},
                   {QueryKind::exams, "tasks", 1_s},
-                  {QueryKind::exams, "VALIDATED", 1_s},
-                  {QueryKind::exams, "DELIVERED", 1_s},
+                  {QueryKind::exams, "due", 5_s},
                   {QueryKind::why, "", 500_ms},
                   {QueryKind::federation, "{}", 1_s},
                   {QueryKind::search, R"({"size":50,"count":true})", 10_s}};

@@ -18,7 +18,8 @@ paths:
       parameters:
         - name: of
           description: >-
-            `open`, `late`, `tasks`, `mine` (news about your reports), `messages` (with an unread message for your role),
+            `open`, `late`, `due` (with a wait that has reached your `role`), `tasks`,
+            `mine` (news about your reports), `messages` (with an unread message for your role),
             `left` (exams that you lost), a state, an
             urgency, a hospital, or an exam or order number. Default: all.
           schema: {type: string}

@@ -46,6 +46,14 @@ paths:
         - {name: room, in: query, description: As in `GET /exams`., schema: {type: string, enum: [shared, local]}}
       x-reply: {$ref: CriticalResults}
       x-errors: [409]
+  /due-alerts:
+    get:
+      operationId: listDueAlerts
+      summary: The alerts of the waits that have reached your role
+      description: They are those of `GET /exams?of=due`. A locked login may ask, so that its screen can ring.
+      parameters:
+        - {name: role, in: query, description: "One of your roles. Without it, the list is empty.", schema: {$ref: Role}}
+      x-reply: {$ref: DueAlerts}
   /birth-date:
     post:
       operationId: readBirthDate
@@ -68,6 +76,20 @@ components:
             properties:
               exam: {$ref: ExamNumber}
               report: {type: string, description: The id of a stored report.}
+    DueAlerts:
+      required: [alerts]
+      properties:
+        alerts:
+          type: array
+          items:
+            required: [exam, wait, stage, due_at, instruction, alert]
+            properties:
+              exam: {$ref: ExamNumber}
+              wait: {type: string}
+              stage: {$ref: WaitStage}
+              due_at: {$ref: Timestamp}
+              instruction: {type: integer, description: "For a call with instructions, the number of the newest; otherwise 0."}
+              alert: {$ref: Alert}
     BirthDate:
       required: [birth_date]
       properties:

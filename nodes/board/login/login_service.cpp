@@ -152,8 +152,10 @@ User* LoginService::authenticate(const WebRequest& request, WebAnswer& why) {
   }
   lock_if_idle(*mine);
   // A wall screen and a hospital's alarm outlast the lock. These replies have no patient data.
-  const bool ignores_lock = request.method == "GET" && (request.path == "/api/v1/federation" ||
-                                                        request.path == "/api/v1/critical-results");
+  const bool ignores_lock =
+      request.method == "GET" &&
+      (request.path == "/api/v1/federation" || request.path == "/api/v1/critical-results" ||
+       request.path == "/api/v1/due-alerts");
   if (mine->is_locked && !ignores_lock) {
     why = refusal(request, 423, "locked", "locked: POST /api/v1/unlock", "écran verrouillé");
     return nullptr;

@@ -1,4 +1,5 @@
 // GET exams and GET exams/NUMBER: the node's reply, with the user's actions and alerts.
+// GET due-alerts: what a locked screen must sound.
 // POST birth-date: how the order form will read what was typed.
 #include "actors/core/room/visibility.hpp"
 #include "messages/replies/search.hpp"
@@ -58,20 +59,47 @@ WebAnswer exam_list_answer(const WebRequest& request, const ExamAnnotator& annot
   return text_answer(request, dumped(replies::to_json(list)));
 }
 
+std::uint32_t newest_instruction(const replies::ExamRow& row, const replies::WaitRow& wait) {
+  const bool is_call = wait.wait == name_of(TaskKind::call_technologist);
+  return is_call && !row.to_hospital.empty() ? row.to_hospital.back().number : 0;
+}
+
+/// Runs on any thread. A locked login may ask, so the answer has no patient data and no free text.
+WebAnswer due_alerts_answer(const WebRequest& request, const ExamAnnotator& annotator,
+                            const std::string& node_reply) {
+  auto list = replies::parse<replies::ExamList>(node_reply);
+  if (!list) return refusal(request, {Errc::malformed, "the node's reply"});
+  Json alerts = Json::array();
+  for (replies::ExamRow& row : list->exams) {
+    annotator.annotate(row);
+    for (const replies::WaitRow& wait : row.waits) {
+      if (!wait.alert) continue;
+      alerts.push_back({{"exam", row.exam},
+                        {"wait", wait.wait},
+                        {"stage", name_of(wait.stage)},
+                        {"due_at", support::iso_utc(wait.due_at)},
+                        {"instruction", newest_instruction(row, wait)},
+                        {"alert", *wait.alert}});
+    }
+  }
+  return text_answer(request, dumped(Json{{"alerts", alerts}}));
+}
+
+using ListAnswer = decltype(&exam_list_answer);
+
 /// A long list would hold up every screen, so a worker prepares it. The user's next long one waits
 /// for that, which gives each user one place in the worker's queue.
-void answer_exam_list(Worker& worker, const Call& call, const QueryReply& found) {
+void answer_exam_list(Worker& worker, ListAnswer answer, const Call& call,
+                      const QueryReply& found) {
   if (found.code != Errc::ok) return call.refuse({found.code, found.json});
   const ExamAnnotator annotator = annotator_for(call);
   if (found.json.size() <= PendingQueries::short_reply_bytes) {
-    return call.reply(exam_list_answer(call.request, annotator, found.json));
+    return call.reply(answer(call.request, annotator, found.json));
   }
   worker.ask<WebAnswer>(
-      [request = call.kept, annotator, json = found.json,
+      [answer, request = call.kept, annotator, json = found.json,
        annotators_directory = call.board.names.directory(),
-       hold = call.user.connection->hold_replies()] {
-        return exam_list_answer(*request, annotator, json);
-      },
+       hold = call.user.connection->hold_replies()] { return answer(*request, annotator, json); },
       call.reply);
 }
 
@@ -162,9 +190,14 @@ void check_reason(const Call& call) {
 
 void add_exam_routes(Routes& routes, Services& board) {
   routes.add("POST", "birth-date", answer_birth_date);
-  routes.add("GET", "exams", [worker = std::make_shared<Worker>(board.loop)](const Call& call) {
+  const auto worker = std::make_shared<Worker>(board.loop);
+  routes.add("GET", "exams", [worker](const Call& call) {
     call.ask_raw(with_role(call, {0, QueryKind::exams, call.request.value("of"), {}}),
-                 std::bind_front(answer_exam_list, std::ref(*worker)));
+                 std::bind_front(answer_exam_list, std::ref(*worker), exam_list_answer));
+  });
+  routes.add("GET", "due-alerts", [worker](const Call& call) {
+    call.ask_raw(with_role(call, {0, QueryKind::exams, "due", {}}),
+                 std::bind_front(answer_exam_list, std::ref(*worker), due_alerts_answer));
   });
   routes.add("GET", "exams/{name}", [](const Call& call) {
     call.ask(with_role(call, call.query_for(QueryKind::exam, call.rest)), answer_exam);

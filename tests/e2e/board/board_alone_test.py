@@ -200,7 +200,7 @@ class WorkingAlone(EndToEnd):
                                 f".find((row) => row.innerText.includes('{exam}')).innerText")
             self.assertIn(mark, row)
             self.assertIn("état à la coupure", row)
-        self.assertNotIn("signé et remis", self.page.run("return document.querySelector('tbody').innerText"))
+        self.assertNotIn("disponible", self.page.run("return document.querySelector('tbody').innerText"))
         self.press("Hôpital")
         console.type(f"voir {unimaged} --reason choix")
         self.assertEqual(console.hears("seen", TIMEOUT, exam=unimaged)["stored_changes"], ["copied", "side"])

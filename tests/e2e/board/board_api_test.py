@@ -800,6 +800,7 @@ class Routes(BusyRoom):
         self.refused(409, "wrong_state", head, "POST local/confirm", {})
         self.refused(409, "wrong_state", head, "POST local/return", {})
         self.assertEqual(self.ok(head, "GET stored-reports?exam=none")["exams"], [])
+        self.ok(head, "GET due-alerts?role=duty_head")
         self.assertEqual(self.ok(head, "GET critical-results?of=stored")["results"], [])
         for route in ("exams", "status", "critical-results"):
             self.ok(head, f"GET {route}?room=shared")

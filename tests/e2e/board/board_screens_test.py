@@ -378,11 +378,15 @@ class Screens(EndToEnd):
         self.decide("Rattacher les images", "une seule hélice")
         self.assertEqual({self.exam(one)["state"] for one in (head, chest, neck)}, {"READY"})
 
-    def resolve_stalled_images(self, pacs, console):
-        task, path = "[data-region=images_stalled]", self.nodes.path("short-stall.toml")
+    def shorten(self, *rules: str) -> None:
+        path, directory = self.nodes.path("short-rules.toml"), self.nodes.vigie("directory", "show")
         with open(path, "w", encoding="utf-8") as file:
-            file.write(re.sub(r'(images_stalled = ).*', r'\1"1 s"', self.nodes.vigie("directory", "show")))
+            file.write(re.sub(f'({"|".join(rules)}) = .*', r'\1 = "1 s"', directory))
         self.nodes.vigie("directory", "apply", path)
+
+    def resolve_stalled_images(self, pacs, console):
+        task = "[data-region=images_stalled]"
+        self.shorten("images_stalled")
         exam = self.accept(self.submit(order_message("N8", "A8", "78")), urgency="p1")
         pacs.studies.append(Study("2.25.8", "A8", "78", [1]))
         self.reads("Aucune image", task)
@@ -887,6 +891,7 @@ class Screens(EndToEnd):
         wait_for_reader(last)
         self.become(HEAD)
         self.reads("Aucun P0 sans lecteur")
+        self.shorten("relax_any", "offer_timeout_p0")
         stroke = self.ready("LEROY", "p0")
         self.reads("1 P0 SANS LECTEUR", "[data-region=vital]")
         self.expect_alarm("P0 SANS LECTEUR")

@@ -1,20 +1,21 @@
 // The button and the dialog of an action on an exam, for all screens. The board supplies the fields, the choices
 // and the wording. A screen only decides where the buttons are, and which keys they have.
 
-import {useState, type ComponentProps, type ReactNode} from 'react';
+import {useRef, useState, type ComponentProps, type ReactNode} from 'react';
 
 import type {Action, ActionField, ActionName} from '../common/api_types';
 import {addTexts, hasText, tr} from '../common/labels';
 import {command, type Link, type Refused} from '../common/link';
 import {patientName} from '../common/patient';
-import {useDirectory, useExam} from '../common/queries';
+import {useDirectory, useExam, usePolling} from '../common/queries';
 import type {Directory, Exam, Row} from '../common/types';
 import {Button, Check, Trouble, useAction} from '../design/controls';
-import {ExamLine, PhonedResults} from '../exam/brief';
+import {ExamLine, PhonedResults, ReportTexts} from '../exam/brief';
 import {Checklist, checklistOf, checksFor, type Corrections} from '../exam/checklist';
 import {patientLine} from '../exam/facts';
 import {NewTexts} from '../exam/history';
 import {ChangedValues} from '../exam/order';
+import {InstructionCall, ResultCall, resultCallOf} from '../waits/instructions';
 import {
   actionLabel,
   actionOf,
@@ -27,7 +28,13 @@ import {
 import {FormDialog, type FormField, type Option} from './form_dialog';
 import {arrangeProtocols, isDoubtful, Mismatch, RiskList, risksOf} from './protocols';
 
-addTexts({form_any_reader: ['le mieux placé', 'best available reader']});
+addTexts({
+  form_new_result: [
+    'LE RÉSULTAT A CHANGÉ pendant l’appel. J’ai aussi dit ce nouveau texte.',
+    'THE RESULT HAS CHANGED during the call. I have also given this new text.',
+  ],
+  form_any_reader: ['le mieux placé', 'best available reader'],
+});
 
 /** A list row, or an exam with its details. */
 export type Target = Row & Partial<Exam>;
@@ -83,6 +90,14 @@ function choiceOf({key, options = []}: ActionField, effect: string): Partial<For
   return key === 'purpose' ? {options: named, value: options[0]} : {options: [noChoice, ...named]};
 }
 
+/** A caller who reads out the report need not type it again. */
+function summaryOf({key}: ActionField, {host, exam, action}: ActionProps) {
+  if (action.name !== 'tell_result' || key !== 'text' || host.screen === 'reader') return undefined;
+  if (exam.critical_result?.settled === false) return exam.critical_result.finding;
+  const subject = resultCallOf(exam)?.say?.[0]?.kind;
+  return subject && tr('instruction_' + subject);
+}
+
 function inputOf(field: ActionField, props: ActionProps, directory: Directory | null): Partial<FormField> {
   // Only the details have the readers, and the instructions that new ones replace.
   const {options = [], value} =
@@ -99,7 +114,12 @@ function inputOf(field: ActionField, props: ActionProps, directory: Directory | 
     case 'number':
       return {type: 'number'};
     default:
-      return {value, maxBytes: field.max_bytes, isLong: field.kind === 'long_text', rows: 2};
+      return {
+        value: value ?? summaryOf(field, props),
+        maxBytes: field.max_bytes,
+        isLong: field.kind === 'long_text',
+        rows: 2,
+      };
   }
 }
 
@@ -127,10 +147,35 @@ function useRiskReview(details: Exam | null, directory: Directory | null) {
   };
 }
 
+/** The room takes a call as covering every text, so one that arrives during the call must be confirmed. */
+function useResultReview(details: Exam | null, {name}: Action) {
+  const sent = details?.reports.filter((one) => one.kind !== 'late') ?? [];
+  const newest = details && `${sent[sent.length - 1]?.report} ${details.critical}`;
+  const first = useRef(newest);
+  first.current ??= newest;
+  const [confirmed, setConfirmed] = useState<string | null>(null);
+  if (name !== 'tell_result' || newest === first.current) return {content: null, isPassed: true};
+  const content = (
+    <>
+      <ReportTexts reports={sent.slice(-1)} />
+      <Check
+        label={tr('form_new_result')}
+        confirm="new_result"
+        isOn={confirmed === newest}
+        onChange={(isOn) => setConfirmed(isOn ? newest : null)}
+      />
+    </>
+  );
+  return {content, isPassed: confirmed === newest};
+}
+
 function ActionDialog(props: ActionProps) {
   const {host, exam, action} = props;
   const directory = useDirectory();
-  const [details] = useExam(host.link, exam.exam);
+  const [details, again] = useExam(host.link, exam.exam);
+  // Not every role gets an event for a new text or instruction.
+  usePolling(() => ['tell_result', 'record_call'].includes(action.name) && again(), 2000);
+  const newResult = useResultReview(details, action);
   const reviewRisks = useRiskReview(details, directory);
   const [corrections, setCorrections] = useState<Corrections>({});
   const checks = (values: Values) => checksFor(details, values.protocol, corrections);
@@ -148,9 +193,10 @@ function ActionDialog(props: ActionProps) {
         <>
           {checklist}
           {content}
+          {newResult.content}
         </>
       ),
-      isPassed,
+      isPassed: isPassed && newResult.isPassed,
     };
   };
   const newest = details ?? exam;
@@ -189,6 +235,8 @@ function ActionDialog(props: ActionProps) {
       {details && <NewTexts exam={details} />}
       {details && action.name === 'take_over' && <PhonedResults exam={details} />}
       {action.name === 'provide_info' && <p className="callout calm">{newest.open_question}</p>}
+      {action.name === 'record_call' && <InstructionCall row={exam} newest={newest} />}
+      {action.name === 'tell_result' && <ResultCall exam={newest} />}
     </FormDialog>
   );
 }

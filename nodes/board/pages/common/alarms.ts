@@ -3,10 +3,14 @@
 
 import {useEffect} from 'react';
 
+import {tr} from './labels';
 import {Signal, useSignal} from './signal';
 import {chime, startAlarm, silence} from './sound';
 
-export type Alarm = {title: string; sound: string};
+/** Only this page shows it. */
+type Subject = {exam: string; patient: string};
+
+export type Alarm = {title: string; sound: string; subject?: Subject};
 
 const active: Set<Alarm> = new Set();
 const changed = new Signal();
@@ -61,10 +65,10 @@ function notify(alarm: Alarm) {
  * @param sound p0 to p3: repeats; once; empty: silent
  * @param id another id is a new alarm
  */
-export function useAlarm(title: string, sound: string, id?: string) {
+export function useAlarm(title: string, sound: string, id?: string, subject?: Subject) {
   useEffect(() => {
     if (!title) return undefined;
-    const alarm = {title, sound};
+    const alarm = {title, sound, subject};
     active.add(alarm);
     update();
     if (sound === 'once') chime();
@@ -81,6 +85,16 @@ export function useAlarm(title: string, sound: string, id?: string) {
 export function useAlarmTitles() {
   useSignal(changed);
   return [...new Set(byUrgency().map((alarm) => alarm.title))];
+}
+
+/** Each alarm's text with its patient, and its exam, so that none is taken for the open exam's. */
+export function useNamedAlarms(openExam?: string) {
+  useSignal(changed);
+  const textOf = ({title, subject}: Alarm) => {
+    if (!subject) return title;
+    return tr(openExam && openExam !== subject.exam ? 'alarm_of_other' : 'alarm_of', title, subject.patient);
+  };
+  return [...new Map(byUrgency().map((alarm) => [textOf(alarm), alarm.subject?.exam]))];
 }
 
 export function useHasVitalAlarm() {

@@ -533,6 +533,19 @@ export type CriticalResults = {
   request_warnings?: RequestWarnings;
 };
 
+export type DueAlerts = {
+  alerts: Array<{
+    exam: ExamNumber;
+    wait: string;
+    stage: WaitStage;
+    due_at: Timestamp;
+    /** For a call with instructions, the number of the newest; otherwise 0. */
+    instruction: number;
+    alert: Alert;
+  }>;
+  request_warnings?: RequestWarnings;
+};
+
 export type BirthDate = {
   /** As an order stores it: YYYYMMDD, a year, or the words that were typed. */
   birth_date: string;
@@ -728,7 +741,7 @@ export type Event = {
 };
 
 /** Unused numbers are reserved. An unknown kind reads as `none`: skip the event, but advance the cursor. */
-export type EventKind = "" | "RequestSubmitted" | "RequestRepeated" | "RequestAmended" | "RequestRefusedByRule" | "ExamCancelled" | "RegulationClaimed" | "RegulationReleased" | "RegulationOverdue" | "InfoRequested" | "InfoProvided" | "InfoOverdue" | "ProtocolAssigned" | "ExamRefused" | "AcquisitionStarted" | "ImagesProgress" | "ImagesMissing" | "ImagesStalled" | "ImagesAdded" | "ExamReady" | "ExamRelaxed" | "ExamWithoutReader" | "ReadOffered" | "ReadAccepted" | "ReadDeclined" | "OfferExpired" | "OfferWithdrawn" | "ReadReleased" | "LeaseExpired" | "ReportPreliminary" | "ReportValidated" | "ReportLate" | "LateSettled" | "DeliveryOwed" | "DeliveryAcked" | "DeliveryFailed" | "ExamDelivered" | "ExamClosed" | "Reserved38" | "Reserved39" | "SessionAttached" | "SessionEnded" | "ReaderChanged" | "SiteUnreachable" | "SiteReachable" | "DirectoryApplied" | "LevelSet" | "ClockCorrected" | "ProtocolRevised" | "ProtocolAcked" | "UrgencySet" | "ExamHeld" | "ExamResumed" | "ReadSuspended" | "ImagesWanted" | "ReadTakenOver" | "ExamDirected" | "ExamPinned" | "CancelAsked" | "CancelRefused" | "ResultTold" | "ReportRevised" | "CriticalAcked" | "TaskOpened" | "TaskClosed" | "TaskOverdue" | "OrderLinked" | "ReadAsked" | "ChildRead" | "ReportOverdue" | "DutyTaken" | "DutyOffered" | "DutyLost" | "ExamHandedOver" | "AiReceived" | "SiteSet" | "OverflowOpened" | "OverflowClosed" | "ShiftSet" | "ShiftMissed" | "ExamBypassed" | "ExamReopened" | "SetAsideAsked" | "ProcedureChanged" | "ChangeAcked" | "ResendAsked" | "MessagePosted" | "MessageWaiting" | "MessagesRead" | "AcquisitionReported" | "StudyLinked" | "StudyUnlinked" | "StudyGone" | "StudyDismissed" | "PriorFound" | "ImagesUnrequested" | "StudiesChanged" | "DoseRecorded" | "ExamCopied" | "ExamMoved" | "ExamImported" | "ExamRemoved" | "ReadTwice" | "MessageRefused" | "OrderUpdated" | "WarningReceived" | "OrderRefused" | "RefusalsChanged" | "ResendNeeded" | "ResendConfirmed" | "ReportHeld" | "ReportOpened" | "TextReceived" | "AiResultReceived";
+export type EventKind = "" | "RequestSubmitted" | "RequestRepeated" | "RequestAmended" | "RequestRefusedByRule" | "ExamCancelled" | "RegulationClaimed" | "RegulationReleased" | "RegulationOverdue" | "InfoRequested" | "InfoProvided" | "InfoOverdue" | "ProtocolAssigned" | "ExamRefused" | "AcquisitionStarted" | "ImagesProgress" | "ImagesMissing" | "ImagesStalled" | "ImagesAdded" | "ExamReady" | "ExamRelaxed" | "ExamWithoutReader" | "ReadOffered" | "ReadAccepted" | "ReadDeclined" | "OfferExpired" | "OfferWithdrawn" | "ReadReleased" | "LeaseExpired" | "ReportPreliminary" | "ReportValidated" | "ReportLate" | "LateSettled" | "DeliveryOwed" | "DeliveryAcked" | "DeliveryFailed" | "ExamDelivered" | "ExamClosed" | "Reserved38" | "Reserved39" | "SessionAttached" | "SessionEnded" | "ReaderChanged" | "SiteUnreachable" | "SiteReachable" | "DirectoryApplied" | "LevelSet" | "ClockCorrected" | "ProtocolRevised" | "ProtocolAcked" | "UrgencySet" | "ExamHeld" | "ExamResumed" | "ReadSuspended" | "ImagesWanted" | "ReadTakenOver" | "ExamDirected" | "ExamPinned" | "CancelAsked" | "CancelRefused" | "ResultTold" | "ReportRevised" | "CriticalAcked" | "TaskOpened" | "TaskClosed" | "TaskOverdue" | "OrderLinked" | "ReadAsked" | "ChildRead" | "ReportOverdue" | "DutyTaken" | "DutyOffered" | "DutyLost" | "ExamHandedOver" | "AiReceived" | "SiteSet" | "OverflowOpened" | "OverflowClosed" | "ShiftSet" | "ShiftMissed" | "ExamBypassed" | "ExamReopened" | "SetAsideAsked" | "ProcedureChanged" | "ChangeAcked" | "ResendAsked" | "MessagePosted" | "MessageWaiting" | "MessagesRead" | "AcquisitionReported" | "StudyLinked" | "StudyUnlinked" | "StudyGone" | "StudyDismissed" | "PriorFound" | "ImagesUnrequested" | "StudiesChanged" | "DoseRecorded" | "ExamCopied" | "ExamMoved" | "ExamImported" | "ExamRemoved" | "ReadTwice" | "MessageRefused" | "OrderUpdated" | "WarningReceived" | "OrderRefused" | "RefusalsChanged" | "ResendNeeded" | "ResendConfirmed" | "ReportHeld" | "ReportOpened" | "TextReceived" | "InstructionsReceived" | "WaitDeferred" | "AiResultReceived";
 
 export type Urgency = "p0" | "p1" | "p2" | "p3";
 
@@ -1559,7 +1572,7 @@ export type AnswerCancel = {
   reason: string;
 };
 
-/** Records that a result was communicated orally. */
+/** Records that a result was communicated orally. From level 12 on, it settles a critical result. */
 export type TellResult = {
   exam: ExamNumber;
   /** The function of the person who was informed. */
@@ -1937,10 +1950,38 @@ export type RecordDose = {
   dose?: string;
 };
 
-/** From level 11 on: a hospital without recipients has opened this version of the report. */
+/** From level 11 on: the hospital has opened this version, which no feed has acknowledged. */
 export type AckReport = {
   exam: ExamRef;
   version?: number;
+};
+
+/** From level 12 on: the sender has seen the exam's instructions to their role. */
+export type AckInstructions = {
+  exam: ExamRef;
+  /** The number of the newest instruction that was shown. 0: all. 1: none, since numbers start at 2. */
+  through?: number;
+  /** They were displayed, and the person has confirmed nothing. This is not enough for a withdrawn injection, or for a hold after the protocol. */
+  only_opened?: boolean;
+};
+
+/** From level 12 on: the sender has phoned the protocol and the pending instructions to the hospital. */
+export type RecordCall = {
+  exam: ExamNumber;
+  /** The function of the person who answered. */
+  to?: string;
+  /** As in AckInstructions. A newer instruction stays pending. */
+  through?: number;
+};
+
+/** From level 12 on: postpones the escalation of a wait. A higher urgency ends the deferral. */
+export type DeferWait = {
+  exam: ExamNumber;
+  /** A name from the exam's `waits`. */
+  wait?: string;
+  /** At most 30 for a p0 or a critical result, 60 for a p1, 240 for a p2 and 1440 for a p3. */
+  minutes?: number;
+  reason: string;
 };
 
 export type AuditRecord = {
@@ -1968,6 +2009,9 @@ export type AuditRecord = {
   /** If the outcome is an error code, its text. */
   outcome_text: string;
 };
+
+/** How far a wait has escalated. Each stage includes the earlier ones. */
+export type WaitStage = "not_due" | "owner" | "duty_head" | "pager";
 
 export type FeedList = {
   now: Timestamp;
@@ -2258,6 +2302,13 @@ export type Exam = {
   local_exam?: ExamNumber;
   /** In a local room, the shared exam of which it is a copy. */
   shared_exam?: ExamNumber;
+  /** What it waits for. A list's row has only the waits that are due or deferred. */
+  waits?: Array<Wait>;
+  /** Instructions to the hospital, oldest first. A list's row has only the pending ones. */
+  to_hospital?: Array<Instruction>;
+  critical_result?: CriticalResult;
+  /** With a due wait or a pending instruction: the number to call at the hospital. */
+  phone?: string;
   /** What every screen calls the exam. */
   name?: string;
   /** On English screens. */
@@ -2355,6 +2406,8 @@ export type Exam = {
   /** With `role=regulator`. */
   checks?: Array<CheckAdvice>;
   establishment_id?: number;
+  /** The hospital has said that all images are there, perhaps without their count. */
+  images_complete?: boolean;
   request_warnings?: RequestWarnings;
 };
 
@@ -2365,9 +2418,87 @@ export type Task = {
   overdue: boolean;
   /** A review of `new_texts`, for lack of a technologist. */
   only_new_text?: boolean;
+  /** For a call to the hospital: what to say. */
+  say?: Array<CallItem>;
+  /** The number to call. */
+  phone?: string;
   alert?: Alert;
   /** With `role`. */
   may_close?: boolean;
+};
+
+/** One thing to say on the phone. */
+export type CallItem = {
+  kind: Subject;
+  /** `requester` or `technologist`. */
+  to: Role;
+  /** In a list's row, a long text is shortened and ends with an ellipsis. */
+  text: string;
+  /** A withdrawn injection, or a hold after the protocol. */
+  needs_person?: boolean;
+};
+
+/** A name of the label group `instruction`. */
+export type Subject = "protocol" | "hold" | "resume" | "question" | "message" | "more_images" | "report" | "correction" | "withdrawal";
+
+export type Wait = {
+  /** A name of the label group `wait`, or a task. */
+  wait: string;
+  /** Who must act. */
+  owner: Role;
+  /** Who is alerted first: the regulators for a hospital. */
+  asks: Role;
+  since: Timestamp;
+  /** When it reaches the stage `owner`. */
+  due_at: Timestamp;
+  duty_head_at: Timestamp;
+  /** Empty if it never pages. */
+  pager_at: Timestamp;
+  stage: WaitStage;
+  /** The names of the actions that can end it, the usual one first. Offer those that the exam's `actions` has. */
+  remedies: Array<string>;
+  /** While it is deferred. */
+  deferred_until?: Timestamp;
+  deferred_by?: DirectoryName;
+  deferral_reason?: string;
+  alert?: Alert;
+};
+
+export type Instruction = {
+  kind: Subject;
+  /** `requester` or `technologist`. */
+  to: Role;
+  /** In a list's row, a long text is shortened and ends with an ellipsis. */
+  text: string;
+  /** A withdrawn injection, or a hold after the protocol. */
+  needs_person?: boolean;
+  /** For `through` in `ack_instructions` and `record_call`. */
+  number: number;
+  by: DirectoryName;
+  at: Timestamp;
+  receipt: Receipt;
+  /** For a call, the caller. */
+  received_by: DirectoryName;
+  received_at: Timestamp;
+  /** For a call, who answered. */
+  told: string;
+};
+
+/** How an instruction reached the hospital; a name of the label group `receipt`. */
+export type Receipt = "pending" | "feed" | "opened" | "acknowledged" | "phoned";
+
+export type CriticalResult = {
+  finding: string;
+  /** The request's call-back number, or else the hospital's. */
+  phone: string;
+  /** The hospital has acknowledged it, or a call is recorded. */
+  settled: boolean;
+  /** Who phoned or acknowledged; empty for a feed. */
+  by: DirectoryName;
+  /** Who was phoned; empty for an acknowledgement. */
+  told: string;
+  /** Empty if the time was not recorded. */
+  at: Timestamp;
 };
 
 export type ExamMessage = {
@@ -2623,7 +2754,7 @@ export type Action = {
 };
 
 /** A command, or one use of a command that has several. */
-export type ActionName = "accept" | "accept_offer" | "ack_change" | "ack_critical" | "ack_protocol" | "acquisition_complete" | "acquisition_partial" | "acquisition_started" | "adopt_late" | "ask_cancel" | "ask_info" | "ask_read" | "bypass" | "cancel" | "claim" | "close_task" | "decline_offer" | "direct" | "give" | "grant_cancel" | "hold" | "images_progress" | "join_exams" | "keep" | "keep_late" | "link_order" | "link_study" | "other_patient" | "pin" | "post_message" | "preliminary" | "provide_info" | "read_here" | "read_messages" | "record_dose" | "refuse" | "refuse_cancel" | "release" | "release_claim" | "reopen" | "resend_report" | "resume" | "revise_protocol" | "revise_report" | "set_urgency" | "sign" | "suspend" | "take_over" | "tell_result" | "unlink_study" | "unpin" | "want_images";
+export type ActionName = "accept" | "accept_offer" | "ack_change" | "ack_critical" | "ack_protocol" | "acquisition_complete" | "acquisition_partial" | "acquisition_started" | "adopt_late" | "ask_cancel" | "ask_info" | "ask_read" | "bypass" | "cancel" | "claim" | "close_task" | "decline_offer" | "direct" | "give" | "grant_cancel" | "hold" | "images_progress" | "join_exams" | "keep" | "keep_late" | "link_order" | "link_study" | "other_patient" | "pin" | "post_message" | "preliminary" | "provide_info" | "read_here" | "read_messages" | "record_dose" | "refuse" | "refuse_cancel" | "release" | "release_claim" | "reopen" | "resend_report" | "resume" | "revise_protocol" | "revise_report" | "set_urgency" | "sign" | "suspend" | "take_over" | "tell_result" | "unlink_study" | "unpin" | "want_images" | "ack_instructions" | "defer_wait" | "record_call";
 
 /** A value that the user supplies. */
 export type ActionField = {
@@ -2798,6 +2929,13 @@ export type ExamRow = {
   local_exam?: ExamNumber;
   /** In a local room, the shared exam of which it is a copy. */
   shared_exam?: ExamNumber;
+  /** What it waits for. A list's row has only the waits that are due or deferred. */
+  waits?: Array<Wait>;
+  /** Instructions to the hospital, oldest first. A list's row has only the pending ones. */
+  to_hospital?: Array<Instruction>;
+  critical_result?: CriticalResult;
+  /** With a due wait or a pending instruction: the number to call at the hospital. */
+  phone?: string;
   withheld?: Withheld;
   /** The commands that you may send for the exam, as far as this reply shows. */
   allows: Array<string>;
@@ -3352,6 +3490,8 @@ export type Incidents = {
   }>;
   /** Of disks, certificates, boards and gateways. */
   findings?: Array<HealthFinding>;
+  /** The waits that are due. A node of an earlier release omits the key. */
+  waits?: Array<WaitGroup>;
   /** Only in a local room. Unsigned exams whose transfer to the shared room has not ended. */
   moved?: Array<{
     exam: ExamNumber;
@@ -3416,6 +3556,20 @@ export type HealthFinding = {
   kind: string;
   subject: string;
   centre: string;
+};
+
+/** The due waits of one name, urgency and stage. */
+export type WaitGroup = {
+  wait: string;
+  urgency: Urgency;
+  stage: WaitStage;
+  /** The kind of problem that it is at the stage `pager`. */
+  problem: string;
+  count: number;
+  /** Of the oldest. */
+  since: Timestamp;
+  /** The oldest. */
+  exam: ExamNumber;
 };
 
 export type KeptReports = {

@@ -48,6 +48,8 @@ export const labelTable: {[key: string]: Label} = {
   unreachable: ['Le tableau ne répond pas. Réessayez.', 'The board is not responding. Try again.'],
 
   // Alarms.
+  alarm_of: ['{0} : {1}', '{0}: {1}'],
+  alarm_of_other: ['{0}, pour un AUTRE EXAMEN : {1}', '{0}, for ANOTHER EXAM: {1}'],
   sound_blocked: ['Cliquez sur la page pour activer le son.', 'Click on the page to turn sound on.'],
   sound_missed: [
     'UNE ALERTE N’A PAS SONNÉ : le navigateur bloque le son. Cliquez sur la page pour l’activer.',
@@ -143,7 +145,7 @@ export function addTexts(more: {[key: string]: Label}) {
 
 let catalogue: Catalogue = {};
 /** The pages show these groups as headings, or at the start of a line. */
-const capitalised = ['context', 'modality', 'progress', 'purpose', 'task'];
+const capitalised = ['context', 'modality', 'progress', 'purpose', 'task', 'wait'];
 
 /** @param labels the reply to `GET labels` */
 export function loadCatalogue(labels: Catalogue) {

@@ -30,8 +30,14 @@ export {Refused};
  */
 let changeAccess: (code: string, why?: string) => void = () => {};
 export function onAccessChanged(listener: (code: string, why?: string) => void) {
-  changeAccess = listener;
+  changeAccess = (code, why) => {
+    isLoginLocked = code === 'locked';
+    listener(code, why);
+  };
 }
+
+let isLoginLocked = false;
+export const isLocked = () => isLoginLocked;
 
 /**
  * The person for whom this page acts. Tabs share the cookie, so each request names the person, and
@@ -206,6 +212,7 @@ export class Link {
       renewTicket(message.ticket);
       const {majority, isAttached, isSilent} = this.state;
       if (majority ? isAttached : !isSilent && !currentBoard().url) trustBoard();
+      isLoginLocked = !!message.locked;
       if (message.locked) changeAccess('locked');
       return;
     }

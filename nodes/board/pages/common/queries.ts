@@ -33,6 +33,8 @@ export function useLinkState(link: Link) {
 }
 
 const slowPauseMaxMs = 3000;
+/** A list that is cut costs a node the most, so it is repeated less often. */
+const cutListIntervalMs = 1500;
 const transientCodes = new Set(['unreachable', 'locked', 'no_leader', 'timeout', 'busy', 'disk_stalled']);
 
 /** Calls `hear` with each message of the link. */
@@ -58,6 +60,8 @@ export function useReply<T = Json>(
   const [refusal, setRefusal] = useState<{path: string; error: Refused} | null>(null);
   const work = useRef({timer: 0, last: 0, asked: 0, shown: 0, path, isPending: false, isOutdated: false});
   work.current.path = path;
+  const intervalMs = useRef(0);
+  intervalMs.current = (reply?.json as Json | undefined)?.complete === false ? cutListIntervalMs : 1000;
   const ask: () => void = useCallback(() => {
     const wanted = work.current.path;
     const number = ++work.current.asked;
@@ -91,7 +95,7 @@ export function useReply<T = Json>(
   }, []);
   function schedule(pauseMs = 0) {
     if (work.current.timer) return;
-    const wait = Math.max(50, pauseMs, work.current.last + 1000 - performance.now());
+    const wait = Math.max(50, pauseMs, work.current.last + intervalMs.current - performance.now());
     work.current.timer = window.setTimeout(ask, wait);
   }
   const soon = useCallback(() => {

@@ -7,6 +7,7 @@ const audio = new AudioContext();
 const stateChanged = new Signal();
 let timer = 0;
 let wasMissed = false;
+let chimedAt = -Infinity;
 
 const isBlocked = () => audio.state !== 'running';
 audio.onstatechange = () => {
@@ -51,8 +52,14 @@ function tone(pitch: number, at: number, length: number) {
 }
 
 export function chime() {
+  chimedAt = performance.now();
   tone(587, 0, 0.3);
   tone(784, 0.25, 0.4);
+}
+
+/** For news in a list, whose event may have chimed a moment ago. */
+export function chimeUnlessRecent() {
+  if (performance.now() - chimedAt > 2000) chime();
 }
 
 function vitalChime() {

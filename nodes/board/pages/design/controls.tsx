@@ -2,7 +2,7 @@
 
 import {useEffect, useId, useRef, useState, type ComponentProps, type FormEvent, type ReactNode} from 'react';
 
-import {useAlarmTitles, useHasVitalAlarm} from '../common/alarms';
+import {useHasVitalAlarm, useNamedAlarms} from '../common/alarms';
 import {submitKey, useKeys} from '../common/keys';
 import {tr, trCount} from '../common/labels';
 import type {Refused} from '../common/link';
@@ -78,7 +78,7 @@ export function Dialog(props: {
 }) {
   const box = useRef<HTMLDialogElement | null>(null);
   const title = useId();
-  const alarms = useAlarmTitles();
+  const alarms = useNamedAlarms(props.exam);
   const isVital = useHasVitalAlarm();
   useKeys([], true);
   const isVisible = useIsVisible();
@@ -113,7 +113,11 @@ export function Dialog(props: {
         props.onClose();
       }}>
       <p className="dialog-alarm" data-vital={isVital} role="status">
-        {alarms.join(' · ')}
+        {alarms.map(([text, exam], index) => (
+          <span key={text} data-exam={exam}>
+            {(index > 0 ? ' · ' : '') + text}
+          </span>
+        ))}
       </p>
       <h2 id={title}>{props.title}</h2>
       <div className="dialog-body">{props.children}</div>

@@ -9,7 +9,9 @@ import type {Link} from '../common/link';
 import {useMessages} from '../common/queries';
 import {onWindow} from '../common/signal';
 import {chime} from '../common/sound';
+import type {Row} from '../common/types';
 import {announce, withdraw} from '../design/notices';
+import {useWaitChimes} from '../waits/due';
 import {announcementKey, textOf} from './event_text';
 import {alarmOf, type Decision} from './pending_decisions';
 
@@ -18,11 +20,12 @@ const calledRoles = ['duty_head', 'site_lead'];
 const reminderMs = 60000;
 
 /**
- * A single ring may be missed, so pressing decisions ring again each minute: a vital one until the
- * page is touched, the others once.
+ * A single ring may be missed, so an alarm rings again each minute, until the page is touched. A wait
+ * that only chimes does so once for each stage, since it escalates by itself.
  */
-export function useDecisionAlarm(link: Link, decisions: Decision[]) {
+export function useDecisionAlarm(link: Link, decisions: Decision[], exams: Row[]) {
   const alarm = calledRoles.includes(link.role) ? alarmOf(decisions) : null;
+  useWaitChimes(link, exams);
   const [isSilenced, setIsSilenced] = useState(false);
   // A key or a click shows that the user is at the screen.
   useEffect(() => onWindow(['keydown', 'pointerdown'], () => setIsSilenced(true)), []);
@@ -32,7 +35,12 @@ export function useDecisionAlarm(link: Link, decisions: Decision[]) {
     const timer = setInterval(alarm.isVital ? () => setIsSilenced(false) : chime, reminderMs);
     return () => clearInterval(timer);
   }, [alarm?.id]);
-  useAlarm(alarm ? tr(alarm.group) : '', alarm?.isVital ? (isSilenced ? '' : 'p0') : 'once', alarm?.id);
+  useAlarm(
+    alarm ? tr(alarm.group) : '',
+    alarm?.isVital ? (isSilenced ? '' : 'p0') : 'once',
+    alarm?.id,
+    alarm?.subject,
+  );
 }
 
 /**

@@ -1,22 +1,23 @@
 // Keeps the duty screen's situation up to date. tests/bench/screens.cpp repeats these queries to measure what
 // they cost a node: change both together.
 
-import {useEffect, useRef, useState} from 'react';
+import {useEffect, useMemo, useRef, useState} from 'react';
 
 import type {Incidents, ReaderList, ReadersByFilter, Roster, Status, Why} from '../common/api_types';
 import {call, type Link} from '../common/link';
 import {useDirectory, usePolling, useReply, useTicks} from '../common/queries';
-import type {Event, Exam, Me, Row} from '../common/types';
-import {isFinished, useExamList, type ExamList} from '../exam/lists';
+import type {Exam, Me, Row} from '../common/types';
+import {useExamList, type ExamList} from '../exam/lists';
 import {worksAlone} from '../local/mode';
 import {useLocalRoom} from '../local/stored_changes';
 import {isLive} from '../shell/outage';
+import {newestRows} from '../waits/causes';
+import {useDueList} from '../waits/due';
 import {isBeingRead, type Situation} from './situation';
 
 const eligibilityAgeMs = 20000;
 const eligibilityPauseMs = 500;
 const supportPollMs = 5000;
-const reportEvents = ['ReportLate', 'LateSettled', 'ReportValidated', 'ExamDelivered'];
 
 /** Only an exam's timeline says when its reading began, so each reading is looked up once. */
 function useReadingSince(rows: Row[]) {
@@ -80,10 +81,7 @@ export function useDutyData(link: Link, me: Me): DutyData {
   const [roster] = useReply<Roster>(link, 'roster?of=7');
   const [incidents, reloadIncidents] = useReply<Incidents>(link, 'incidents');
   const tasks = useExamList(link, 'tasks');
-  // A late report may stand beside a signed one, too.
-  const isOfReport = (event: Event) => reportEvents.includes(event.kind);
-  const signed = useExamList(link, 'VALIDATED', isOfReport);
-  const delivered = useExamList(link, 'DELIVERED', isOfReport);
+  const due = useDueList(link);
   // Support may not subscribe to events, which carry patient data, so its screen polls.
   const reloads = link.role === 'support' ? [reloadReaders, reloadIncidents, room.reload, tasks.reload] : [];
   usePolling(() => reloads.forEach((reload) => reload()), supportPollMs);
@@ -95,7 +93,7 @@ export function useDutyData(link: Link, me: Me): DutyData {
   );
   const readingSince = useReadingSince(room.rows);
   const eligibility = useEligibility(room.rows);
-  const exams = [...room.rows.filter((row) => !isFinished(row)), ...signed.rows, ...delivered.rows];
+  const exams = useMemo(() => newestRows(room, tasks, due), [room, tasks, due]);
   return {
     situation:
       status && room.isLoaded
@@ -115,7 +113,7 @@ export function useDutyData(link: Link, me: Me): DutyData {
               (String(status.duty.head_id) === me.person || worksAlone(link.state)),
             room,
             tasks: tasks.rows,
-            lateReports: exams.filter((row) => row.flags.includes('late_report')),
+            exams,
             readers: readers?.readers.filter((one) => one.role === 'reader') ?? [],
             roster: roster ?? {binds: false, shifts: [], understaffed: []},
             incidents: incidents ?? {},
@@ -124,12 +122,11 @@ export function useDutyData(link: Link, me: Me): DutyData {
           }
         : null,
     lists: [room, tasks],
-    mayLackDecisions: signed.isCut || delivered.isCut || incidents?.complete === false,
+    mayLackDecisions: due.isCut || incidents?.complete === false,
     hasArrived: {
       readers: !!readers,
       roster: !!roster,
-      decisions:
-        !!(readers && roster && incidents) && [tasks, signed, delivered].every((one) => one.isLoaded),
+      decisions: !!(readers && roster && incidents) && tasks.isLoaded,
     },
   };
 }

@@ -23,14 +23,14 @@ import {PendingList} from '../shell/outage';
 import {useDecisionAlarm, useEventAlerts} from './alerts';
 import {Centres} from './centres';
 import {useDutyData} from './data';
-import {Decisions, focusNextDecision} from './decisions';
+import {Decisions, DeferredAlerts, focusNextDecision} from './decisions';
 import {noticesOf} from './event_text';
 import {DutyHolder, openHandover} from './handover';
 import {openSheet} from './handover_sheet';
 import {decisionsOf} from './pending_decisions';
 import {OpenExamsPanel, UrgencyTiles} from './room';
 import {RosterPanel} from './roster';
-import {isRegulationOverdue, vitalsOf} from './situation';
+import {lateExams, lateRequests, vitalsOf} from './situation';
 import {shareView, type DutyView, type ViewProps} from './view';
 
 addTexts({
@@ -41,6 +41,7 @@ addTexts({
   ],
   duty_vital_offered: ['{0} P0 proposés, pas encore acceptés', '{0} P0 offered, not accepted yet'],
   duty_vital_offered_one: ['{0} P0 proposé, pas encore accepté', '{0} P0 offered, not accepted yet'],
+  duty_vital_late: ['P0 en retard : {0}', 'P0 overdue: {0}'],
   duty_vital_others: ['P0 en cours : {0}', 'P0 in progress: {0}'],
   duty_vital_waits: ['{0} P0 SANS LECTEUR', '{0} P0 WITHOUT A READER'],
   duty_to_decide: ['{0} à décider', '{0} to decide'],
@@ -69,7 +70,7 @@ export function Duty({me, link}: ScreenProps) {
   useEffect(() => shareView(view));
   useEffect(() => () => shareView(null), []);
   const decisions = situation ? decisionsOf(situation) : [];
-  useDecisionAlarm(link, decisions);
+  useDecisionAlarm(link, decisions, situation?.exams ?? []);
   useNotices(noticesOf(lists.flatMap((one) => one.rows)));
   useLossNotice(situation ? String(situation.duty.head_id) === me.person && situation.heads : undefined);
   useKeys([
@@ -92,6 +93,7 @@ export function Duty({me, link}: ScreenProps) {
             ) : (
               <PendingList link={link} />
             )}
+            <DeferredAlerts view={view} />
             <Notices />
           </div>
           <OpenExamsPanel view={view} />
@@ -128,18 +130,23 @@ function VitalBar({view, decisionCount}: ViewProps & {decisionCount: number}) {
   const calmText = view.isLive
     ? offeredText || tr(worksAlone(view.link.state) ? 'local_vital_none' : 'duty_vital_none')
     : tr('duty_vital_unknown');
-  const unregulated = view.room.rows.filter((row) => isRegulationOverdue(row, view.now)).length;
-  const isGood = view.isLive && !offeredText && unregulated === 0;
+  const unregulated = lateRequests(view).length;
+  const late = lateExams(view, 'p0').length;
+  const isGood = view.isLive && !offeredText && unregulated === 0 && late === 0;
   return (
     <div
       className={`duty-vital row ${isVital ? 'is-vital' : isGood ? 'tone-good' : 'tone-warn'}`}
       data-region="vital">
       <b role={isVital ? 'alert' : 'status'}>
         <Icon name={isGood && !isVital ? 'check' : 'alert'} />{' '}
-        {isVital ? tr('duty_vital_waits', waiting) : calmText}
+        {isVital
+          ? tr('duty_vital_waits', waiting)
+          : late > 0 && view.isLive
+            ? tr('duty_vital_late', late)
+            : calmText}
       </b>
       {isVital && oldestMs !== null && <b className="number">{durationText(oldestMs)}</b>}
-      {isVital && offeredText && <span>{offeredText}</span>}
+      {(isVital || late > 0) && offeredText && <span>{offeredText}</span>}
       {unregulated > 0 && <b>{tr('duty_unregulated', (view.room.isCut ? '≥ ' : '') + unregulated)}</b>}
       {others > 0 && <span>{tr('duty_vital_others', others)}</span>}
       {decisionCount > 0 && (

@@ -2,7 +2,7 @@
 
 import {useState} from 'react';
 
-import {openAction} from '../actions/action_dialog';
+import {openAction, type ActionHost, type Target} from '../actions/action_dialog';
 import {actionLabel, actionOf} from '../actions/actions';
 import {reasonField} from '../actions/form_dialog';
 import type {Action, ActionName} from '../common/api_types';
@@ -12,6 +12,9 @@ import type {Row, Task} from '../common/types';
 import {Button} from '../design/controls';
 import {useDialogStack} from '../design/dialog_stack';
 import {ExamBrief} from '../exam/brief';
+import {hasImages} from '../exam/progress';
+import {deferrable} from '../waits/causes';
+import {DeferButton} from '../waits/lines';
 import {openAssignment} from './reader_dialogs';
 import {openAsk, useSharedView, type DutyView, type ViewProps} from './view';
 
@@ -57,6 +60,7 @@ const keys = new Map<ActionName, string>([
   ['keep', 'g'],
   ['give', 'j'],
   ['tell_result', 't'],
+  ['record_call', 'p'],
   ['ask_read', 'v'],
   ['resend_report', 'z'],
   ['reopen', 'o'],
@@ -72,15 +76,19 @@ function doneText(exam: string, name: ActionName) {
 }
 
 /** The list of readers also opens when none is eligible, because it says why and whom to call. */
-function stepOf({heads}: DutyView, row: Row, name: ActionName): Action | undefined {
+export function stepOf({heads}: DutyView, row: Target, name: ActionName): Action | undefined {
+  if (name === 'bypass' && !row.ready_at && !hasImages(row)) return undefined;
   if (name !== 'direct') return actionOf(row, name);
   return heads && row.allows.includes(name) ? {name, command: name, fields: []} : undefined;
 }
 
 function openStep(view: DutyView, row: Row, action: Action) {
   if (action.name === 'direct') return openAssignment(view, row);
-  const onDone = (name: ActionName) => view.confirm(doneText(row.exam, name));
-  return openAction({...view, screen: 'duty', onDone}, row, action);
+  return openAction(hostOf(view, row), row, action);
+}
+
+export function hostOf(view: DutyView, {exam}: Row): ActionHost {
+  return {...view, screen: 'duty', onDone: (name) => view.confirm(doneText(exam, name))};
 }
 
 /** Resends all that one hospital has not received. */
@@ -181,6 +189,7 @@ function ExamSteps({shared, row}: {shared: DutyView; row: Row}) {
           {actions.map(({name}) => (
             <StepButton key={name} view={view} row={row} name={name} isMain={name === 'direct'} hasHint />
           ))}
+          <DeferButton host={hostOf(view, row)} row={row} causes={deferrable(row)} />
           <span className="good" role="status">
             {confirmation}
           </span>

@@ -3,28 +3,18 @@
 import type {
   CentreStatus,
   DeliveryIncident,
-  ExamState,
   Outstanding,
   Roster,
   ShiftRow,
   Urgency,
 } from '../common/api_types';
 import {urgencies} from '../common/states';
-import type {Row, Task} from '../common/types';
+import type {Alert, Row} from '../common/types';
 import {isFinished} from '../exam/lists';
-import {
-  deadlineOf,
-  hasTask,
-  isRegulationOverdue,
-  mayTakeDuty,
-  regulationMs,
-  unlistedOutstanding,
-  waitingSince,
-  type Situation,
-} from './situation';
+import {causesOf, waitKey, waitOf, type Cause} from '../waits/causes';
+import {hasTask, mayTakeDuty, unlistedOutstanding, waitingSince, type Situation} from './situation';
 
-type ExamTrouble = 'p0' | 'unregulated' | 'cancel' | 'nobody' | 'overdue' | 'regulation' | 'unanswered';
-type IncidentKind = 'centres' | 'deliveries' | 'kept' | 'parked' | 'images';
+type IncidentKind = 'centres' | 'deliveries' | 'kept' | 'parked';
 
 export interface Incident {
   /** Tells it from the other incidents of its kind. */
@@ -40,10 +30,12 @@ export interface Incident {
   deliveries?: DeliveryIncident[];
 }
 
+/** `title` is a text's key. */
+type Titled = Cause & {title: string; rank: number};
+
 type Subject =
   | {kind: 'duty'}
-  | {kind: ExamTrouble | 'late_report'; row: Row}
-  | {kind: 'task'; row: Row; task: Task}
+  | {kind: 'exam'; row: Row; causes: Titled[]}
   | {kind: IncidentKind; incident: Incident}
   | {kind: Outstanding['kind']; outstanding: Outstanding}
   | {kind: 'absent'; shift: ShiftRow}
@@ -59,12 +51,10 @@ export type ExamDecision = Extract<Decision, {row: Row}>;
 
 /** A decision of this rank or lower is never folded away. */
 const vitalRank = 1;
-/** A task of this rank or lower sounds again each minute. */
 const pressingRank = 3;
 const shownPerGroup = 3;
 
-const attendedStates: ExamState[] = ['READING', 'PRELIMINARY', 'HELD', 'SUSPENDED'];
-const regulationStates: ExamState[] = ['REQUESTED', 'IN_REGULATION', 'NEEDS_INFO'];
+/** They are listed before the delays. */
 const pressingTasks = [
   'critical_result',
   'call_reader',
@@ -75,11 +65,12 @@ const pressingTasks = [
   'ai_result',
   'phone_hospital',
   'settle_late',
+  'late_report',
   'local_conflict',
   'refused_message',
 ];
 /** Support handles these one by one. The others see one incident for each hospital. */
-const deliveryTasks = ['undelivered', 'call_hospital'];
+const feedWaits = ['undelivered', 'filing'];
 
 /** No connected reader may read it, whether free or not. */
 function hasNoReader({eligibility}: Situation, row: Row) {
@@ -87,61 +78,58 @@ function hasNoReader({eligibility}: Situation, row: Row) {
   return !!readers && !readers.eligible && !readers.not_free && !readers.reserved;
 }
 
-/** What is wrong with an exam that has no report, and its rank. */
-function troubleOf(situation: Situation, row: Row): [ExamTrouble, number] | null {
-  const {now, directory} = situation;
-  const isVital = row.urgency === 'p0';
-  const isAskedVital = isVital || row.flags.includes('urgency_lowered');
-  const isUnregulated =
-    regulationStates.includes(row.state) && now - Date.parse(row.received_at) > regulationMs;
-  const place = urgencies.indexOf(row.urgency);
-  if (isVital && row.state === 'READY') return ['p0', 0];
-  if (isAskedVital && isUnregulated) return ['unregulated', vitalRank];
-  if (row.flags.includes('cancel_asked')) return ['cancel', 4];
-  if (hasNoReader(situation, row)) return ['nobody', 5 + place];
-  if (deadlineOf(row, directory) < now && !attendedStates.includes(row.state)) return ['overdue', 6 + place];
-  if (isRegulationOverdue(row, now)) return ['regulation', 6 + place];
-  const answerMs = Number(directory?.rules?.info_reminder ?? Infinity) * 3; // the room's second reminder
-  if (row.state === 'NEEDS_INFO' && now - waitingSince(row) > answerMs) return ['unanswered', 7 + place];
-  return null;
+/** What the duty head can decide at once, before its wait is late. */
+function immediateCauses(situation: Situation, row: Row): Titled[] {
+  const all: Titled[] = [];
+  const add = (name: string, kind: string, rank: number, alert?: Alert) => {
+    const wait = waitOf(row, name);
+    if (!wait?.deferred_until)
+      all.push({name, wait, title: 'duty_kind_' + kind, rank, alert: alert ?? wait?.alert});
+  };
+  // A node of an older release has no waits, so nothing else would sound for an unattended P0.
+  const {complete, waits} = situation.incidents;
+  const fallback = complete !== undefined && !waits && row.urgency === 'p0' ? 'alarm' : undefined;
+  if (fallback && row.state === 'REQUESTED') add('regulator', 'unregulated', vitalRank, fallback);
+  if (row.urgency === 'p0' && row.state === 'READY') add('reader', 'p0', 0, fallback);
+  else if (hasNoReader(situation, row)) add('reader', 'nobody', 5 + urgencies.indexOf(row.urgency));
+  if (row.flags.includes('cancel_asked') && !isFinished(row)) add('cancellation', 'cancel', 4);
+  if (row.flags.includes('late_report') && !hasTask(row, 'settle_late'))
+    add('late_report', 'late_report', pressingRank);
+  return all;
 }
 
+function rankOf({urgency}: Row, {name, task, alert}: Cause) {
+  if (pressingTasks.includes(name)) return pressingRank;
+  if (task && alert === 'notice') return task.owner === 'duty_head' ? 8 : 10;
+  return urgency === 'p0' ? pressingRank : 6 + urgencies.indexOf(urgency);
+}
+
+/** One decision for each exam, named after its most urgent cause. */
 function ofExams(situation: Situation): Ranked[] {
-  const decision = (kind: ExamTrouble | 'late_report', rank: number, row: Row): Ranked => ({
-    id: kind + row.exam,
-    kind,
-    rank,
-    since: waitingSince(row),
-    row,
-  });
-  const troubled = situation.room.rows.flatMap((row) => {
-    const trouble = !isFinished(row) && troubleOf(situation, row);
-    return trouble ? [decision(...trouble, row)] : [];
-  });
-  const late = situation.lateReports.filter((row) => !hasTask(row, 'settle_late'));
-  return [...troubled, ...late.map((row) => decision('late_report', pressingRank, row))];
-}
-
-function rankOf(task: Task) {
-  if (task.alert === 'alarm') return vitalRank;
-  if (pressingTasks.includes(task.task)) return pressingRank;
-  return task.owner === 'duty_head' ? 8 : 10;
-}
-
-function ofTasks({role, incidents, tasks}: Situation): Ranked[] {
+  const {role, incidents, exams} = situation;
   const incidentExams = new Set(role === 'support' ? [] : incidents.deliveries?.map((one) => one.exam));
-  return tasks.flatMap((row) =>
-    row.tasks
-      .filter((task) => task.alert && !(incidentExams.has(row.exam) && deliveryTasks.includes(task.task)))
-      .map((task) => ({
-        id: task.task + row.exam,
-        kind: 'task' as const,
-        rank: rankOf(task),
-        since: Date.parse(task.due_at),
+  return exams.flatMap((row): Ranked[] => {
+    const immediate = immediateCauses(situation, row);
+    const due = causesOf(row)
+      .filter(({name}) => !immediate.some((one) => one.name === name))
+      .filter(({name}) => !(incidentExams.has(row.exam) && feedWaits.includes(name)))
+      .map((one) => ({...one, title: waitKey(one.name), rank: rankOf(row, one)}));
+    const causes = [...immediate, ...due]
+      .map((one) => (one.alert === 'alarm' ? {...one, rank: Math.min(one.rank, vitalRank)} : one))
+      .sort((a, b) => a.rank - b.rank);
+    if (causes.length === 0) return [];
+    const [{rank, wait}] = causes;
+    return [
+      {
+        id: row.exam,
+        kind: 'exam',
+        rank,
+        since: wait ? Date.parse(wait.since) : waitingSince(row),
         row,
-        task,
-      })),
-  );
+        causes,
+      },
+    ];
+  });
 }
 
 /** One incident for each hospital that gets no reports: it takes one call, however many they are. */
@@ -179,12 +167,12 @@ function centreIncidents({sites, incidents}: Situation): Incident[] {
   ];
 }
 
-/** @param tasks an undelivered report that is among them is no incident besides */
-function ofIncidents(situation: Situation, tasks: Ranked[]): Ranked[] {
-  const {deliveries = [], kept = [], parked = [], images = []} = situation.incidents;
+/** @param exams an undelivered report that is among them is no incident besides */
+function ofIncidents(situation: Situation, exams: Ranked[]): Ranked[] {
+  const {deliveries = [], kept = [], parked = []} = situation.incidents;
   const asTask = new Set(
-    tasks.flatMap((one) =>
-      one.kind === 'task' && deliveryTasks.includes(one.task.task) ? [one.row.exam] : [],
+    exams.flatMap((one) =>
+      one.kind === 'exam' && one.causes.some(({name}) => name === 'undelivered') ? [one.row.exam] : [],
     ),
   );
   const lists: [IncidentKind, number, Incident[]][] = [
@@ -206,11 +194,6 @@ function ofIncidents(situation: Situation, tasks: Ranked[]): Ranked[] {
       'parked',
       11,
       parked.map(({exam, report, author, at}) => ({key: report, exams: [exam], author, since: at})),
-    ],
-    [
-      'images',
-      12,
-      images.map(({exam, establishment, since}) => ({key: exam, exams: [exam], establishment, since})),
     ],
   ];
   return lists.flatMap(([kind, rank, incidents]) =>
@@ -268,19 +251,18 @@ function ofRoster({roster, now}: Situation): Ranked[] {
 /** Most urgent first, and the oldest first among those of one rank. */
 export function decisionsOf(situation: Situation): Decision[] {
   const duty: Ranked[] = mayTakeDuty(situation) ? [{id: 'duty', kind: 'duty', rank: 2, since: 0}] : [];
-  const tasks = ofTasks(situation);
+  const exams = ofExams(situation);
   const counts = new Map<string, number>();
   return [
     ...duty,
-    ...ofExams(situation),
-    ...tasks,
-    ...ofIncidents(situation, tasks),
+    ...exams,
+    ...ofIncidents(situation, exams),
     ...ofOutstanding(situation),
     ...ofRoster(situation),
   ]
     .sort((a, b) => a.rank - b.rank || a.since - b.since)
     .map((one) => {
-      const group = one.kind === 'task' ? 'task_' + one.task.task : 'duty_kind_' + one.kind;
+      const group = one.kind === 'exam' ? one.causes[0].title : 'duty_kind_' + one.kind;
       const place = counts.get(group) ?? 0;
       counts.set(group, place + 1);
       return {...one, group, place};
@@ -288,7 +270,7 @@ export function decisionsOf(situation: Situation): Decision[] {
 }
 
 /**
- * Keeps the vital decisions, and the first few of each group.
+ * Keeps the vital decisions on P0 exams and tasks, and the first few of each group.
  * @param unfolded groups that are shown whole
  * @returns `folded` has the number of hidden decisions, by group
  */
@@ -296,7 +278,9 @@ export function fold(all: Decision[], unfolded: string[]) {
   const shown: Decision[] = [];
   const folded = new Map<string, number>();
   for (const one of all) {
-    if (one.rank <= vitalRank || one.place < shownPerGroup || unfolded.includes(one.group)) shown.push(one);
+    const isBacklog = one.kind === 'exam' && one.row.urgency !== 'p0' && !one.causes[0].task;
+    if ((one.rank <= vitalRank && !isBacklog) || one.place < shownPerGroup || unfolded.includes(one.group))
+      shown.push(one);
     else folded.set(one.group, (folded.get(one.group) ?? 0) + 1);
   }
   return {shown, folded};
@@ -313,21 +297,18 @@ const gravestGroups = [
 export function toneOf({rank, group, kind}: Decision) {
   if (rank <= vitalRank || gravestGroups.includes(group)) return 'bad';
   if (kind === 'duty') return 'info';
-  return rank < 8 || ['overdue', 'nobody', 'regulation'].includes(kind) ? 'warn' : 'neutral';
+  return rank < 8 || (kind === 'exam' && !group.startsWith('task_')) ? 'warn' : 'neutral';
 }
 
-function alertOf(one: Decision) {
-  if (one.kind === 'p0' || one.kind === 'unregulated') return 'alarm';
-  // A stored change stays until the return, whatever the duty head does, so it must not keep sounding.
-  if ('outstanding' in one)
-    return one.rank <= pressingRank && one.kind !== 'side_stored' ? 'chime' : undefined;
-  if (one.kind === 'task') return one.rank <= pressingRank ? one.task.alert : undefined;
-  return one.kind === 'overdue' ? one.row.alert : undefined;
-}
+/** A stored change stays until the return, whatever the duty head does, so it must not keep sounding. */
+const isReminded = (one: Decision) =>
+  'outstanding' in one && one.rank <= pressingRank && one.kind !== 'side_stored';
 
-/** The decision that sounds, if any. Its `id` changes whenever the user must hear it again. */
+/** The decision that keeps sounding, if any. Its `id` changes whenever the user must hear it again. */
 export function alarmOf(all: Decision[]) {
-  const vital = all.filter((one) => alertOf(one) === 'alarm');
-  const first = vital[0] ?? all.find((one) => alertOf(one) === 'chime');
-  return first ? {id: `${first.id} ${vital.length}`, group: first.group, isVital: vital.length > 0} : null;
+  const vital = all.filter((one) => one.kind === 'exam' && one.causes.some(({alert}) => alert === 'alarm'));
+  const first = vital[0] ?? all.find(isReminded);
+  if (!first) return null;
+  const subject = first.kind === 'exam' ? {exam: first.id, patient: first.id} : undefined;
+  return {id: `${first.id} ${vital.length}`, group: first.group, isVital: vital.length > 0, subject};
 }

@@ -18,7 +18,7 @@ import {searchHref} from '../search/filters';
 import {UrgencyCode} from '../worklist/columns';
 import {openSheet} from './handover_sheet';
 import {ExamLink} from './parts';
-import {deadlineOf, hasTask, isUndecided, standingOf, waitingSince, type Standing} from './situation';
+import {hasTask, isUndecided, standingOf, waitingSince, type Standing} from './situation';
 import type {DutyView, ViewProps} from './view';
 
 addTexts({
@@ -93,7 +93,8 @@ function stateCell(row: Row) {
   return <Badge tone={stateTone(row.state)}>{stateText(row.state)}</Badge>;
 }
 
-function columnsOf({now, directory}: DutyView): Column<Row>[] {
+function columnsOf({now, exams}: DutyView): Column<Row>[] {
+  const isLate = ({exam}: Row) => exams.find((one) => one.exam === exam)?.waits?.some((one) => one.alert);
   return [
     {title: tr('search_column_urgency'), cell: (row) => <UrgencyCode value={row.urgency} />},
     {title: tr('number'), cell: (row) => <ExamLink exam={row.exam} />, from: 'tablet'},
@@ -111,9 +112,7 @@ function columnsOf({now, directory}: DutyView): Column<Row>[] {
     {title: tr('search_column_hospital'), cell: (row) => placeName(row.establishment), from: 'tablet'},
     {title: tr('search_column_state'), cell: stateCell},
     numeric(tr('duty_column_wait'), (row) => (
-      <span className={deadlineOf(row, directory) < now ? 'bad' : undefined}>
-        {durationText(now - waitingSince(row))}
-      </span>
+      <span className={isLate(row) ? 'bad' : undefined}>{durationText(now - waitingSince(row))}</span>
     )),
   ];
 }

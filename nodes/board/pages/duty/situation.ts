@@ -13,9 +13,10 @@ import type {
 } from '../common/api_types';
 import type {Directory, Me, Row, Task} from '../common/types';
 import {countOf, type ExamList} from '../exam/lists';
+import {causesOf, waitOf, type Cause} from '../waits/causes';
 
 export interface Situation {
-  me: Pick<Me, 'person' | 'site'>;
+  me: Pick<Me, 'person' | 'site' | 'roles'>;
   role: string;
   now: number;
   /** False while the screen does not follow the federation. */
@@ -32,8 +33,8 @@ export interface Situation {
   room: ExamList;
   /** The exams that have a task. */
   tasks: Row[];
-  /** The exams that have a late report. */
-  lateReports: Row[];
+  /** The open exams, and all others with a task or a due wait. */
+  exams: Row[];
   readers: ReaderRow[];
   roster: Pick<Roster, 'binds' | 'shifts' | 'understaffed'>;
   incidents: Partial<Incidents>;
@@ -46,18 +47,20 @@ export interface Situation {
 const waitingStates: ExamState[] = ['READY', 'OFFERED'];
 const readingStates: ExamState[] = ['READING', 'PRELIMINARY'];
 const nearTargetShare = 0.6;
-/** As the room's first reminder to the regulators. */
-export const regulationMs = 120000;
-/** As its second reminder: for a request that a regulator has opened. */
-const decisionMs = 300000;
 
 export const isUndecided = (row: Row) => row.state === 'REQUESTED' || row.state === 'IN_REGULATION';
 export const isBeingRead = (row: Row) => readingStates.includes(row.state);
 export const hasTask = (row: Row, kind: string) => row.tasks.some((one) => one.task === kind);
 export const waitingSince = (row: Row) => Date.parse(row.ready_at || row.received_at);
-export const isRegulationOverdue = (row: Row, now: number) =>
-  isUndecided(row) &&
-  now - Date.parse(row.received_at) > (row.state === 'REQUESTED' ? regulationMs : decisionMs);
+/** The requests whose wait for a decision has reached the duty head. */
+export const lateRequests = ({exams}: Situation) =>
+  exams.filter((row) => (waitOf(row, 'regulator') ?? waitOf(row, 'protocol'))?.alert);
+
+/** The exams of this urgency with a step that has escalated to the duty head. */
+export function lateExams({exams}: Situation, urgency: Urgency) {
+  const isLate = ({wait, task}: Cause) => !task && wait?.stage !== 'owner';
+  return exams.filter((row) => row.urgency === urgency && causesOf(row).some(isLate));
+}
 
 export const centreOf = ({directory}: Situation, name?: string) =>
   directory?.sites.find((one) => one.name === name);
@@ -67,12 +70,6 @@ export const hospitalOf = ({directory}: Situation, name?: string) =>
 /** In milliseconds; 0 until the directory has arrived. */
 function targetOf(directory: Directory | null, urgency: Urgency) {
   return Number(directory?.rules?.[`target_${urgency}`] ?? 0);
-}
-
-/** When the exam should have been read, or decided by a regulator. */
-export function deadlineOf(row: Row, directory: Directory | null) {
-  if (row.deadline_at) return Date.parse(row.deadline_at);
-  return isUndecided(row) ? Date.parse(row.received_at) + targetOf(directory, row.urgency) : Infinity;
 }
 
 export interface Standing {
@@ -88,16 +85,18 @@ export interface Standing {
 }
 
 /** How the exams of one urgency stand against their target. */
-export function standingOf({room, directory, now, isLive}: Situation, urgency: Urgency): Standing {
+export function standingOf(situation: Situation, urgency: Urgency): Standing {
+  const {room, directory, now, isLive} = situation;
   const listed = room.rows.filter((row) => row.urgency === urgency && waitingStates.includes(row.state));
   const oldestMs = Math.max(0, ...listed.map((row) => now - waitingSince(row)));
   const targetMs = targetOf(directory, urgency);
   const tightFrom = urgency === 'p0' ? 0 : targetMs * nearTargetShare; // a P0 should not wait at all
-  const requests = room.rows.filter((row) => row.urgency === urgency && isUndecided(row));
-  const isOverdue = requests.some((row) => isRegulationOverdue(row, now));
+  const isOverdue = lateRequests(situation).some((row) => row.urgency === urgency);
   const undecided = countOf(room, {urgency, states: ['REQUESTED', 'IN_REGULATION']});
   const otherwise = isOverdue ? 'regulation' : undecided > 0 ? 'requested' : 'ok';
-  const verdict = !targetMs || oldestMs <= tightFrom ? otherwise : oldestMs < targetMs ? 'tight' : 'late';
+  const hasLateStep = lateExams(situation, urgency).some((row) => !isUndecided(row));
+  const ofQueue = !targetMs || oldestMs <= tightFrom ? otherwise : oldestMs < targetMs ? 'tight' : 'late';
+  const verdict = hasLateStep ? 'late' : ofQueue;
   const waiting = countOf(room, {urgency, states: waitingStates});
   const isPartial = waiting > listed.length;
   return {

@@ -8,8 +8,10 @@ import {patientAge, patientName} from '../common/patient';
 import {useDirectory, useExam} from '../common/queries';
 import {dayAndTime} from '../common/time';
 import type {Card, Exam, Note, Report, Row} from '../common/types';
+import {CriticalLine} from '../waits/critical_line';
+import {CallScript, InstructionCall} from '../waits/instructions';
 import {criticalText, Findings, protocolText, Side} from './facts';
-import {ExamNotes, NewTexts} from './history';
+import {ExamNotes, NewTexts, reasonText} from './history';
 import {Studies} from './images';
 import {ChangedValues} from './order';
 import {ReportText} from './report_text';
@@ -183,20 +185,39 @@ const reasons: Record<string, ComponentType<{exam: Exam}>> = {
   refused_message: ExamNotes,
   phone_hospital: ({exam}) => <p>{exam.protocol}</p>,
   new_report: ({exam}) => <ReportTexts reports={reportsInForce(exam)} />,
-  critical_result: ({exam}) => (exam.critical ? <p className="bad">{criticalText(exam.critical)}</p> : null),
+  critical_result: ({exam}) => <CriticalLine exam={exam} isNamed={false} />,
+  answer: ({exam}) => <p>{exam.open_question && tr('brief_quote', exam.open_question)}</p>,
+  hold: ({exam}) => <p>{reasonText(exam)}</p>,
 };
 
-/** The patient and the reason of a task; nothing for a task whose name says it all. */
-export function TaskReason({link, row, task}: {link: Link; row: Row; task: string}) {
-  const [exam] = useExam(link, reasons[task] ? row.exam : '');
-  if (!exam?.sealed) return null;
-  const Reason = reasons[task];
+/** The patient, the reasons of these tasks or waits, and what to say on the phone. */
+export function TaskReasons({link, row, names}: {link: Link; row: Row; names: string[]}) {
+  const isQueued = names.every((one) => one === 'reader' || one === 'regulator'); // there can be thousands
+  const [exam] = useExam(link, row.withheld || isQueued ? '' : row.exam);
+  const result = row.tasks.find(
+    ({task}) => ['call_hospital', 'phone_preliminary'].includes(task) && names.includes(task),
+  );
   return (
-    <div className="task-reason">
-      <p>
-        <b>{patientName(exam.sealed)}</b> {patientAge(exam.sealed)}
-      </p>
-      <Reason exam={exam} />
-    </div>
+    <>
+      {exam?.sealed && (
+        <div className="task-reason">
+          <p>
+            <b>{patientName(exam.sealed)}</b> {patientAge(exam.sealed)}
+          </p>
+          {names.map((name) => {
+            const Reason = reasons[name];
+            return Reason && <Reason key={name} exam={exam} />;
+          })}
+        </div>
+      )}
+      {names.some((one) => one === 'call_technologist' || one === 'instruction') && (
+        <InstructionCall row={row} />
+      )}
+      {result && (
+        <div className="is-result">
+          <CallScript row={row} say={result.say} phone={result.phone} />
+        </div>
+      )}
+    </>
   );
 }

@@ -28,12 +28,12 @@ addTexts({
   add_correction: ['Rectifier', 'Correct'],
   add_withdrawal: ['Retirer (autre patient)', 'Withdraw (wrong patient)'],
   revise_addendum: [
-    'L’addendum s’ajoute au compte rendu, et l’hôpital reçoit la nouvelle version.',
-    'The addendum is added to the report, and the hospital gets the new version.',
+    'L’addendum s’ajoute au compte rendu, et la nouvelle version part à l’hôpital.',
+    'The addendum is added to the report, and the new version is sent to the hospital.',
   ],
   revise_correction: [
-    'Le texte remplace le compte rendu. L’hôpital reçoit la nouvelle version, et garde l’ancienne.',
-    'The text replaces the report. The hospital gets the new version, and keeps the old one.',
+    'Le texte remplace le compte rendu. La nouvelle version part à l’hôpital, qui garde l’ancienne.',
+    'The text replaces the report. The new version is sent to the hospital, which keeps the old one.',
   ],
   revise_withdrawal: [
     'L’hôpital apprend que ce compte rendu n’était pas le sien. L’examen est proposé pour une nouvelle lecture.',
@@ -127,8 +127,6 @@ addTexts({
   opinion_answer: ['Réponse de {0}, {1}', 'Answer from {0}, {1}'],
   opinion_none: ['Pas de réponse pour l’instant ({0})', 'No answer yet ({0})'],
   opinion_ended: ['Sans réponse ({0})', 'Not answered ({0})'],
-  critical_waits: ['Accusé de réception de l’hôpital EN ATTENTE', 'The hospital has NOT acknowledged it yet'],
-  critical_acked: ['Accusé de réception : {0}, {1}', 'Acknowledged: {0}, {1}'],
   report_withdrawn: ['Texte retiré : ne pas en tenir compte', 'Withdrawn text: do not rely on it'],
   report_replaced: ['remplacé', 'replaced'],
   delivery_to: ['{0} à {1}', '{0} to {1}'],

@@ -15,6 +15,8 @@ export type Counts = {[urgency: string]: Partial<Record<ExamState, number>>};
 export type ExamList = {
   rows: Row[];
   isLoaded: boolean;
+  /** By performance.now(). */
+  loadedAt: number;
   isCut: boolean;
   matching: number;
   counts: Counts;
@@ -76,7 +78,9 @@ export function useExamList(
 ): ExamList {
   const path = (of: string) =>
     `exams?of=${encodeURIComponent(of === 'all' ? '' : of)}&role=${link.role}${room ? '&room=' + room : ''}`;
-  const [reply, reload] = useReply<ListReply>(link, filter && path(filter), concerns);
+  const [last, reload, refusal] = useReply<ListReply>(link, filter && path(filter), concerns);
+  // After a move to an older node that lacks the filter, the last rows would stay for good.
+  const reply = refusal?.code === 'bad_value' ? null : last;
   // A node of an older release cuts by age and may leave out a new P0.
   const isCutByAge = !!reply && reply.complete === false && !reply.counts && filter === 'open';
   const [vital] = useReply<ListReply>(link, isCutByAge ? path('p0') : '', concerns);
@@ -90,6 +94,7 @@ export function useExamList(
     return {
       rows,
       isLoaded: !!reply,
+      loadedAt: performance.now(),
       isCut,
       matching: (reply && reply.matching) || (isCut ? 0 : rows.length),
       counts: (reply && reply.counts) || countRows(rows),

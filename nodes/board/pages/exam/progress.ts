@@ -2,18 +2,50 @@
 
 import type {TimelineItem} from '../common/api_types';
 import {addTexts, eventLabel, tr, trCount} from '../common/labels';
+import {isOneOf} from '../common/states';
 import {durationText} from '../common/time';
+import type {Exam, Row} from '../common/types';
 import type {Tone} from '../design/layout';
 
 addTexts({
   deadline_left: ['À signer dans', 'Due in'],
   deadline_over: ['En retard de', 'Overdue by'],
+  exam_available: ['signé, disponible', 'signed, available'],
+  exam_unopened: ['signé, pas encore ouvert par l’hôpital', 'signed, not yet opened by the hospital'],
+  exam_no_images: ['Passé aux radiologues, AUCUNE IMAGE REÇUE', 'With the radiologists, NO IMAGES RECEIVED'],
   ago_minutes: ['il y a {0} min', '{0} min ago'],
   ago_hours: ['il y a {0} h', '{0} h ago'],
   ago_days: ['il y a {0} jours', '{0} days ago'],
   ago_months: ['il y a {0} mois', '{0} months ago'],
   ago_years: ['il y a {0} ans', '{0} years ago'],
 });
+
+type Known = Row & Partial<Exam>;
+
+/** A hospital can report a scan without counting its images. A list's row knows neither. */
+export function hasImages({images, images_complete, linked_studies = [], timeline = []}: Known) {
+  const isReported = images_complete || timeline.some(({event}) => event === 'ImagesAdded');
+  return !!images || isReported || linked_studies.some((study) => study.images > 0);
+}
+
+/** The duty head has sent it to the readers before any image. */
+export function lacksImages(exam: Known) {
+  const {flags, state, parent, timeline} = exam;
+  const isWithReaders = isOneOf(state, ['READY', 'OFFERED', 'READING', 'SUSPENDED']);
+  if (!isWithReaders || parent || !flags.includes('partial') || hasImages(exam)) return false;
+  const first = timeline?.find(({event}) => event === 'ExamBypassed' || event === 'ExamReady');
+  return flags.includes('bypassed') || first?.event === 'ExamBypassed';
+}
+
+/** Where an exam stands, for its hospital. */
+export const progressText = (exam: Known) =>
+  tr(lacksImages(exam) ? 'exam_no_images' : 'progress_' + exam.state);
+
+/** The exam of a hospital without a feed is DELIVERED before anybody there has seen its report. */
+export function stateLabel({state, unopened, deliveries}: Known) {
+  if (state !== 'DELIVERED') return tr('state_' + state);
+  return tr(unopened ? 'exam_unopened' : deliveries?.length ? 'state_DELIVERED' : 'exam_available');
+}
 
 interface TimelineRow extends TimelineItem {
   label: string;

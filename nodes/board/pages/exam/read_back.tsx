@@ -13,8 +13,9 @@ import {Button, Check, Dialog, excessBytes, Field, Trouble, useAction} from '../
 import {Line} from '../design/layout';
 import type {Draft, DraftHandle} from '../drafts/drafts';
 import {preliminaryWarning} from '../local/mode';
-import {PreliminaryWarning} from '../local/reports';
+import {PreliminaryWarning, useCallbackPhone} from '../local/reports';
 import {unreadFor} from '../messages/conversation';
+import {PhoneLink} from '../worklist/columns';
 import {criticalCode, Flags, NoteLines} from './facts';
 import {AckChange, ackedRevisions, needsAck} from './history';
 import {Changes} from './order';
@@ -31,6 +32,7 @@ addTexts({
     'Critical result: the hospital must acknowledge it',
   ],
   critical_code: ['Lequel (AVC, EP, HSA…)', 'Finding (stroke, PE, SAH…)'],
+  back_phone: ['À téléphoner après l’envoi :', 'Phone it after sending:'],
   back_text_of: ['Texte de {0}', 'Text by {0}'],
   back_altered: [
     'Certains caractères sont transcrits pour le système de l’hôpital. Voici ce qu’il recevra.',
@@ -59,8 +61,8 @@ addTexts({
     'This exam is no longer assigned to you. Your text is stored, and becomes the report if no other reader has the exam.',
   ],
   goes_preliminary: [
-    '{0} voit ce texte sur son tableau comme résultat préliminaire. Le compte rendu reste à signer.',
-    '{0} sees this text on its board as a preliminary result. You still have to sign the report.',
+    '{0} pourra lire ce texte sur son tableau comme résultat préliminaire. Le compte rendu reste à signer.',
+    '{0} can read this text on its board as a preliminary result. You still have to sign the report.',
   ],
   goes_addendum: [
     'Cet addendum s’ajoute au compte rendu et part à l’hôpital ({0}).',
@@ -198,6 +200,7 @@ export function ReadBack(props: ReadBackProps) {
     setChoice(critical);
     if (draft?.content) draft.replace({...draft.content, critical});
   };
+  const phone = useCallbackPhone(exam);
   const viewed = useOtherViewed(exam.exam).all;
   const [confirmed, setConfirmed] = useState<string[]>([]);
   useEffect(() => setConfirmed([]), [basis, exam.procedure]);
@@ -255,6 +258,11 @@ export function ReadBack(props: ReadBackProps) {
           onChange={(typed: string) => choose({code: typed})}
           maxBytes={criticalBytes}
         />
+      )}
+      {isCritical && phone && (
+        <span>
+          {tr('back_phone')} <PhoneLink phone={phone} />
+        </span>
       )}
       {warnings.map((one) => (
         <Check

@@ -21,12 +21,6 @@ function successorOf(exam: Exam, report: Report) {
   return versionsOf(exam).find((one) => one.version > report.version && one.kind !== 'addendum');
 }
 
-function Acknowledgement({exam, report}: {exam: Exam; report: Report}) {
-  const ack = exam.timeline.find((one) => one.event === 'CriticalAcked' && one.index > (report.index || 0));
-  if (ack) return <p className="good">{tr('critical_acked', ack.by, dayAndTime(ack.at))}</p>;
-  return exam.flags.includes('critical') ? <p className="warn">{tr('critical_waits')}</p> : null;
-}
-
 function SettleLate({exam, link, onDone, report}: ExamProps & {report: Report}) {
   const [state, run] = useAction();
   const [isAdopting, setIsAdopting] = useState(false);
@@ -83,7 +77,6 @@ function OneText({exam, report, reason, children}: OneTextProps) {
         </h3>
         {hasPdf && <ReportPdfButtons exam={exam.exam} version={report.version} reason={reason} />}
       </div>
-      {report.critical && report.kind !== 'late' && <Acknowledgement exam={exam} report={report} />}
       <MissedChange report={report} />
       {isWithdrawn ? (
         <details>

@@ -27,9 +27,11 @@ export function Deadline({exam, link}: {exam: Card | Exam; link: Link}) {
 }
 
 export function Timeline({exam}: {exam: Exam}) {
+  // Without a feed, the room records a delivery although nothing has been sent.
+  const items = exam.timeline.filter((one) => one.event !== 'ExamDelivered' || exam.deliveries.length > 0);
   return (
     <ol className="timeline" data-region="timeline">
-      {timelineRows(exam.timeline).map((row, position) => (
+      {timelineRows(items).map((row, position) => (
         <li key={position} className={row.isMilestone ? 'milestone' : undefined}>
           <time className="number">{dayAndTime(row.at)}</time>
           <span>

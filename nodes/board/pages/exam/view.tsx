@@ -1,7 +1,7 @@
 // The view of one exam that all roles share, in a dialog or on its own page.
 // An exam with `withheld` has no patient, side, notes, studies or texts.
 
-import {useState, type ReactNode} from 'react';
+import {useEffect, useState, type ReactNode} from 'react';
 
 import {tr} from '../common/labels';
 import type {Link} from '../common/link';
@@ -11,11 +11,16 @@ import {dateText} from '../common/time';
 import type {Exam} from '../common/types';
 import {Badge} from '../design/layout';
 import {CutNotes} from '../local/reports';
+import {pendingInstructions} from '../waits/causes';
+import {CriticalLine} from '../waits/critical_line';
+import {ackOpened, ackReport, Instructions} from '../waits/instructions';
+import {DueWaits} from '../waits/lines';
 import {ExamFacts, Flags, highlightedNotes} from './facts';
 import {FileTabs} from './file_tabs';
 import {AckChange, ExamNotes, LateResult, Opinions, Question, reasonText} from './history';
 import {OpenImages} from './images';
 import {PatientBanner} from './patient_banner';
+import {stateLabel} from './progress';
 import {Reports} from './reports';
 import {Deadline} from './timeline';
 import {useViewerClosing} from './viewer_windows';
@@ -47,7 +52,7 @@ export function useExamAccess(link: Link, number: string, givenReason?: string) 
 
 function Standing({exam}: {exam: Exam}) {
   const hasReason = isOneOf(exam.state, ['REFUSED', 'CANCELLED', 'HELD', 'NEEDS_INFO']);
-  const state = tr('state_' + exam.state);
+  const state = stateLabel(exam);
   return (
     <div className="standing row">
       <b>{state.charAt(0).toUpperCase() + state.slice(1)}</b>
@@ -87,6 +92,13 @@ export function ExamView({exam, access, link, children, actions, ...mode}: ExamV
   const {again, reason} = access;
   useViewerClosing(exam.exam);
   const shown = mode.isReadOnly ? {...exam, actions: []} : exam;
+  useEffect(() => {
+    // Only what is on screen when a person opens the exam counts as received.
+    ackOpened(link, shown);
+    if (link.role === 'requester' && !mode.isReadOnly) ackReport(exam);
+  }, [exam.exam]);
+  const [hadPending] = useState(pendingInstructions(exam).length > 0);
+  const instructions = <Instructions link={link} exam={shown} onDone={again} />;
   return (
     <div className="exam-view">
       <PatientBanner exam={exam}>
@@ -97,13 +109,17 @@ export function ExamView({exam, access, link, children, actions, ...mode}: ExamV
       {(mode.isReadOnly || exam.archived) && exam.received_at && <ReadOnlyNotice exam={exam} />}
       <CutNotes exam={exam} link={link} reason={reason} />
       <Standing exam={exam} />
+      <CriticalLine exam={exam} />
+      <DueWaits row={exam} now={link.now()} />
       {actions}
       <div className="exam-columns">
         <div className="exam-main">
           <Question exam={exam} />
           <LateResult exam={shown} link={link} onDone={again} />
           <AckChange exam={shown} link={link} onDone={again} />
+          {hadPending && instructions}
           <Reports exam={shown} link={link} reason={reason} onDone={again} {...mode} />
+          {!hadPending && instructions}
           <Opinions exam={exam} />
           <div className="part">
             <h2>{tr('exam_request', exam.exam)}</h2>

@@ -4,6 +4,7 @@ import {offers} from '../actions/actions';
 import {tr} from '../common/labels';
 import {isOneOf} from '../common/states';
 import {clock} from '../common/time';
+import {lacksImages} from '../exam/progress';
 import type {Alarm} from './alarm';
 import {isHandedOver, nameOf, since, type HospitalExam} from './exam_state';
 import type {IsSeen} from './needs';
@@ -11,7 +12,7 @@ import type {IsSeen} from './needs';
 const stoppedShownMs = 2 * 3600 * 1000;
 
 export function isToPerform(exam: HospitalExam) {
-  return exam.state === 'PROTOCOLLED' || exam.state === 'ACQUIRING';
+  return exam.state === 'PROTOCOLLED' || exam.state === 'ACQUIRING' || lacksImages(exam);
 }
 
 /** Its images have gone to the radiologists. */
@@ -37,7 +38,9 @@ export function stopText(exam: HospitalExam) {
 }
 
 /** What a reader still wants from the technologist; empty if nothing. */
-export function imagesWanted({state, timeline = [], notes = []}: HospitalExam) {
+export function imagesWanted(exam: HospitalExam) {
+  const {state, timeline = [], notes = []} = exam;
+  if (lacksImages(exam)) return tr('exam_no_images');
   if (state !== 'ACQUIRING') return '';
   // A declined exam is acquired again only if the reader declined its images.
   const last = timeline
@@ -59,7 +62,7 @@ export function isProtocolNew(exam: HospitalExam, isSeen: IsSeen) {
 }
 
 export function alarmOf(exam: HospitalExam, key: string, title: string): Alarm {
-  return {key, title, patient: nameOf(exam), isVital: exam.alert === 'alarm'};
+  return {key, title, exam: exam.exam, patient: nameOf(exam), isVital: exam.alert === 'alarm'};
 }
 
 /** New text alone is read at the start, without an alarm. */

@@ -11,6 +11,7 @@ export interface Alarm {
   key: string;
   /** Also goes to the tab title and the desktop, unlike `patient`. */
   title: string;
+  exam: string;
   patient: string;
   isVital?: boolean;
   /** It chimes once, instead of ringing. */
@@ -26,8 +27,8 @@ export function useAlarmSound(alarms: Alarm[]) {
     .sort((a, b) => Number(!!b.isVital) - Number(!!a.isVital));
   const first = alerting.find(Boolean);
   const chiming = active.find((one) => one.isOnce);
-  useAlarm(first?.title ?? '', first?.isVital ? 'p0' : 'p2', first?.key);
-  useAlarm(chiming?.title ?? '', 'once', chiming?.key);
+  useAlarm(first?.title ?? '', first?.isVital ? 'p0' : 'p2', first?.key, first);
+  useAlarm(chiming?.title ?? '', 'once', chiming?.key, chiming);
   return {alerting, silence: () => setSilenced(new Set([...silenced, ...alarms.map((one) => one.key)]))};
 }
 

@@ -11,6 +11,7 @@ import {excessBytes, Field, Trouble, useAction} from '../design/controls';
 import {Icon} from '../design/icons';
 import {useDraft} from '../drafts/drafts';
 import {ExamLine} from '../exam/brief';
+import {lacksImages} from '../exam/progress';
 import {joined} from '../worklist/text';
 import {
   canRecordDose,
@@ -110,7 +111,7 @@ export function CompletionForm({link, exam, isBlocked, onDone}: CompletionProps 
   const set = (key: string) => (value: string) => draft.set((before) => ({...before, [key]: value}));
   const count = parseImageCount(images);
   const isDoseOnly = canRecordDose(exam);
-  const mayComplete = !isBlocked && offers(exam, 'acquisition_complete');
+  const mayComplete = !isBlocked && (offers(exam, 'acquisition_complete') || lacksImages(exam));
   const canSend = !state.isBusy && (isDoseOnly ? !!dose.text || !!dose.error : mayComplete);
   const error = count || isDoseOnly ? dose.error : tr('making_count');
   const received = pacsProgress(exam).images;

@@ -9,7 +9,7 @@ import {useEffect, useState} from 'react';
 import {href} from '../common/address';
 import {useKeys} from '../common/keys';
 import {placeName, tr} from '../common/labels';
-import {command, type Link} from '../common/link';
+import {type Link} from '../common/link';
 import {useTicks} from '../common/queries';
 import type {ScreenProps} from '../common/screen';
 import {clock, durationText, dayAndTime} from '../common/time';
@@ -19,9 +19,12 @@ import {Notices} from '../design/notices';
 import {MissedChange, ReportLabel} from '../exam/brief';
 import {countUnfinished, CutNote, isFinished, type ExamList} from '../exam/lists';
 import {ReportPdfButtons} from '../exam/pdf';
+import {progressText} from '../exam/progress';
 import {BeforeCutBadge} from '../local/before_cut';
 import {UnreadBadge} from '../messages/thread';
 import {PendingList} from '../shell/outage';
+import {CriticalLine} from '../waits/critical_line';
+import {ackReport} from '../waits/instructions';
 import {column} from '../worklist/columns';
 import {Confirmation, useConfirmation} from '../worklist/confirmation';
 import {folded, joined} from '../worklist/text';
@@ -40,6 +43,7 @@ import {
   vitalRequestState,
   type HospitalExam,
 } from './exam_state';
+import {instructionAlarms, InstructionCards} from './instructions';
 import {NeedCards, SecondQuestion} from './need_cards';
 import {needsOf, reportKey, type IsSeen, type Need} from './needs';
 import {RequestForm, useRequestDraft} from './request';
@@ -56,7 +60,7 @@ function Progress({exam, now, phone}: {exam: HospitalExam; now: number; phone: s
   const vitalRequest = vitalRequestState(exam);
   return (
     <>
-      {tr('progress_' + exam.state)} <UnreadBadge row={exam} /> <BeforeCutBadge exam={exam} />
+      {progressText(exam)} <UnreadBadge row={exam} /> <BeforeCutBadge exam={exam} />
       <small>
         {joined(
           exam.state === 'READING' && exam.reader,
@@ -67,6 +71,7 @@ function Progress({exam, now, phone}: {exam: HospitalExam; now: number; phone: s
       {vitalRequest === 'declined' && (
         <p className="warn">{tr('hospital_p0_declined', exam.urgency.toUpperCase())}</p>
       )}
+      <CriticalLine exam={exam} isNamed={false} />
       <SecondQuestion exam={exam} />
     </>
   );
@@ -103,12 +108,6 @@ function InProgress(props: TableProps & {link: Link; list: ExamList; phone: stri
   );
 }
 
-/** If this fails, the regulator phones the result. */
-function ackReport({exam, unopened, reports = []}: HospitalExam) {
-  const version = Math.max(0, ...reports.map((one) => one.version));
-  if (unopened) command('ack_report', 'requester', {exam, version}).catch(() => undefined);
-}
-
 function ReportStatus({exam, isNew}: {exam: HospitalExam; isNew: boolean}) {
   const report = lastReport(exam);
   const versions = reportsOf(exam).length;
@@ -122,8 +121,12 @@ function ReportStatus({exam, isNew}: {exam: HospitalExam; isNew: boolean}) {
           report && <ReportLabel report={report} />
         )}{' '}
         {supersededReport(exam) && <Badge tone="warn">{tr('hospital_supersedes')}</Badge>}{' '}
-        {isNew && !isGone && <Badge tone="good">{tr('hospital_unread')}</Badge>} <UnreadBadge row={exam} />
+        {isNew && !isGone && (
+          <Badge tone={exam.critical_result ? 'bad' : 'good'}>{tr('hospital_unread')}</Badge>
+        )}{' '}
+        <UnreadBadge row={exam} />
         <small>{joined(report?.author, versions > 1 && tr('hospital_version', versions))}</small>
+        <CriticalLine exam={exam} isNamed={false} />
         <MissedChange report={report} />
         <SecondQuestion exam={exam} />
       </div>
@@ -204,12 +207,19 @@ function alarmsOf({kind, key, exam, isNoted}: Need, openedAt: number): Alarm[] {
   if (isNoted || (isArrival && Date.parse(since(exam)) < openedAt)) return [];
   const title = tr('hospital_need_' + kind);
   const isOnce = exam.alert === 'chime' && kind !== 'outdated';
-  return [{key, title, patient: nameOf(exam), isVital: exam.alert === 'alarm', isOnce}];
+  return [{key, title, exam: exam.exam, patient: nameOf(exam), isVital: exam.alert === 'alarm', isOnce}];
 }
 
 function cutAlarmOf({kind, key, exam}: Need): Alarm {
   const isVital = kind === 'critical' || kind === 'withdrawn';
-  return {key, title: tr('hospital_need_' + kind), patient: nameOf(exam), isVital, isOnce: kind === 'report'};
+  return {
+    key,
+    title: tr('hospital_need_' + kind),
+    exam: exam.exam,
+    patient: nameOf(exam),
+    isVital,
+    isOnce: kind === 'report',
+  };
 }
 
 function canAddTo(exam: HospitalExam) {
@@ -238,6 +248,7 @@ function Requester({me, link}: ScreenProps) {
   const alarms = useAlarmSound([
     ...cutResults.filter((one) => !one.isNoted).map(cutAlarmOf),
     ...needs.flatMap((need) => alarmsOf(need, pageOpenedAt)),
+    ...exams.flatMap((exam) => instructionAlarms(exam, link.role)),
   ]);
   const markRead = (key: string) => {
     markSeen(key);
@@ -259,9 +270,7 @@ function Requester({me, link}: ScreenProps) {
   }, [draft.isLoaded]);
   useEffect(() => {
     // The report that is on screen when the details arrive counts as read; a later one does not.
-    if (!opened) return;
-    markSeen(reportKey(opened));
-    ackReport(opened);
+    if (opened) markSeen(reportKey(opened));
   }, [opened?.timeline && opened.exam]);
 
   const [draftExam, setDraftExam] = useState('');
@@ -309,6 +318,7 @@ function Requester({me, link}: ScreenProps) {
           <CutCard key={result.key} link={link} result={result} onSeen={markSeen} />
         ))}
       </NeedCards>
+      <InstructionCards link={link} exams={exams} onOpen={open} />
       <CutNote lists={[list]} />
       {list.isLoaded ? (
         <div className="stack hospital-list">

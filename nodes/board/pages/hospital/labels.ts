@@ -44,6 +44,7 @@ addTexts({
   // Items that need action.
   hospital_and_more: ['· Aussi : {0}', '· Also: {0}'],
   hospital_heard: ['Couper le son', 'Silence'],
+  hospital_instruction: ['CONSIGNE DE LA GARDE', 'INSTRUCTION FROM THE ON-CALL SERVICE'],
   hospital_need_critical: ['RÉSULTAT CRITIQUE', 'CRITICAL RESULT'],
   hospital_need_withdrawn: ['COMPTE RENDU RETIRÉ', 'REPORT WITHDRAWN'],
   hospital_need_replaced: ['COMPTE RENDU MODIFIÉ', 'REPORT CHANGED'],
@@ -185,6 +186,7 @@ addTexts({
   making_performed: ['Réalisés', 'Performed'],
   making_steps: ['Acquisition', 'Acquisition'],
   making_protocol_of: ['Protocole : {0}', 'Protocol: {0}'],
+  making_no_protocol: ['Aucun : appelez la garde', 'None: call the on-call service'],
   making_instructions: ['Consignes du régulateur', 'Instructions from the regulator'],
   making_changed: ['PROTOCOLE CHANGÉ, version {0}', 'PROTOCOL CHANGED, version {0}'],
   making_seen: ['Protocole vu', 'Acknowledge the protocol'],

@@ -10,9 +10,9 @@ import type {Tone} from '../design/layout';
 import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
 import {reportsInForce, ReportTexts} from '../exam/brief';
-import {criticalCode} from '../exam/facts';
 import {reasonText} from '../exam/history';
 import {BeforeCut} from '../local/before_cut';
+import {CriticalLine} from '../waits/critical_line';
 import {WithPhones} from '../worklist/columns';
 import {joined} from '../worklist/text';
 import {CardHeader} from './columns';
@@ -58,6 +58,7 @@ function Critical({link, need: {exam}, onSeen, children}: BodyProps) {
     run(() => command('ack_critical', link.role, {exam: exam.exam}).then(() => onSeen(reportKey(exam))));
   return (
     <>
+      <CriticalLine exam={exam} isNamed={false} />
       <WholeReport exam={exam} />
       <div className="actions">
         <Button
@@ -190,11 +191,9 @@ const cards: Record<NeedKind, {Body: (props: BodyProps) => JSX.Element; tone: To
 function NeedCard({onOpen, ...props}: NeedProps & {onOpen: (exam: HospitalExam) => void}) {
   const {exam, kind} = props.need;
   const {Body, tone} = cards[kind];
-  const finding = kind === 'critical' && exam.critical !== criticalCode && exam.critical;
   const isCorrected = kind === 'critical' && lastReport(exam)?.kind === 'correction';
   const title = joined(
     tr('hospital_need_' + (isHandedOver(exam) ? 'given' : kind)),
-    finding,
     isCorrected && tr('hospital_need_replaced'),
   );
   return (

@@ -11,6 +11,7 @@ import {DetailLoader} from '../exam/detail_loader';
 import {countOf, isFinished, useExamList, type ExamList} from '../exam/lists';
 import {isFromSharedCopy, worksAlone} from '../local/mode';
 import {withSharedRows} from '../local/shared_rows';
+import {newestInstruction} from '../waits/causes';
 import type {HospitalExam} from './exam_state';
 
 const statesToAct: ExamState[] = ['NEEDS_INFO', 'PROTOCOLLED', 'ACQUIRING', 'VALIDATED', 'DELIVERED'];
@@ -26,11 +27,20 @@ export function concernsHospital(row: Row) {
 }
 
 const versionOf = (row: Row) =>
-  JSON.stringify([row.state, row.urgency, row.flags, row.side, row.tasks.length, row.unread]);
+  JSON.stringify([
+    row.state,
+    row.urgency,
+    row.flags,
+    row.side,
+    row.tasks.length,
+    row.unread,
+    newestInstruction(row),
+  ]);
 
 const isPressing = (row: Row) =>
   row.flags.includes('critical') ||
   row.tasks.length > 0 ||
+  newestInstruction(row) > 0 ||
   ['NEEDS_INFO', 'PROTOCOLLED', 'ACQUIRING'].includes(row.state) ||
   (row.urgency === 'p0' && !isFinished(row));
 
@@ -45,6 +55,8 @@ export function useExams(link: Link, hospital: string): [HospitalExam[], ExamLis
     [link],
   );
   const list = useExamList(link, hospital, (event) => !!event.exam);
+  // A colleague's receipt, or a recorded call, may come without an event for this role.
+  usePolling(() => list.rows.some(newestInstruction) && list.reload());
   // A cut list keeps open exams first: it may lack a critical result or a withdrawal.
   const tasks = useExamList(link, list.isCut ? 'tasks' : '', (event) => !!event.exam);
   // Nor may a backlog of requests hide a question, an exam to perform or a report.

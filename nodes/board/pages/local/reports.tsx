@@ -12,7 +12,7 @@ import {WithPhones} from '../worklist/columns';
 import {isFromSharedCopy, phonePrompt, preliminaryWarning, worksAlone} from './mode';
 import {StoredMessages} from './stored_changes';
 
-function useCallbackPhone(exam: Card | Exam) {
+export function useCallbackPhone(exam: Card | Exam) {
   const hospital = useDirectory()?.establishments.find((one) => one.name === exam.establishment);
   return exam.callback_phone || hospital?.phone;
 }

@@ -95,8 +95,8 @@ addTexts({
   reader_earlier: ['Déjà écrit sur cet examen', 'Already written about this exam'],
   reader_original: ['Examen d’origine {0}', 'Original exam {0}'],
   notice_CriticalAcked: [
-    'l’hôpital a accusé réception du résultat critique',
-    'the hospital has acknowledged the critical result',
+    'l’hôpital est prévenu du résultat critique',
+    'the hospital knows of the critical result',
   ],
   reader_reviewed: ['relecture faite, à vous de renvoyer votre texte', 'reviewed: send your text again'],
   notice_ChildRead: ['un avis a été rendu', 'an opinion has been given'],

@@ -23,6 +23,7 @@ import {worksAlone} from '../local/mode';
 import {SharedWaitingNote} from '../local/shared_waiting';
 import {UnreadBadge} from '../messages/thread';
 import {isLive} from '../shell/outage';
+import {DeferButton} from '../waits/lines';
 import type {Opened} from './reading';
 import {chooseMode} from './state';
 import {readerAction, useReaderHost} from './steps';
@@ -81,14 +82,17 @@ interface AvailabilityProps {
   link: Link;
   reader: ReaderState | null;
   offDuty: string;
+  /** The reader is paused to phone a critical result. */
+  isCalling: boolean;
   onResume: (exam: string) => void;
 }
 
-export function Availability({link, reader, offDuty, onResume}: AvailabilityProps) {
+export function Availability({link, reader, offDuty, isCalling, onResume}: AvailabilityProps) {
   useLinkState(link);
   const [state, run] = useAction();
   const mode = offDuty || reader?.mode;
-  const shown = mode === 'free' && !(isLive(link) && reader?.is_in_contact) ? 'no_contact' : mode;
+  const named = isCalling && !offDuty ? 'calling' : mode;
+  const shown = mode === 'free' && !(isLive(link) && reader?.is_in_contact) ? 'no_contact' : named;
   const aside = reader?.set_aside ?? '';
   const set = (wanted: ReaderMode) => run(() => chooseMode(wanted));
   const resume = () => {
@@ -158,9 +162,6 @@ function ExamButton({row, onShow}: {row: Row; onShow: Show}) {
             {' ' + tr('task_' + task)}
           </span>
         ))}
-      {row.flags.includes('critical') && (
-        <span className="warn">{` ${tr('flag_critical')} : ${tr('critical_waits')}`}</span>
-      )}
     </button>
   );
 }
@@ -169,10 +170,8 @@ function ExamButton({row, onShow}: {row: Row; onShow: Show}) {
  * Exams that this reader has reported and that need another look.
  * @param props openExam while there is one, the list is folded, unless a signed report may be wrong
  */
-export function News({link, openExam, onShow}: {link: Link; openExam?: string; onShow: Show}) {
-  const [news, again] = useReply<{exams: Row[]}>(link, 'exams?of=mine&role=reader');
-  usePolling(again);
-  const rows = news?.exams.filter((row) => row.exam !== openExam) ?? [];
+export function News({news, openExam, onShow}: {news: Row[]; openExam?: string; onShow: Show}) {
+  const rows = news.filter((row) => row.exam !== openExam);
   if (rows.length === 0) return null;
   const buttons = rows.map((row) => <ExamButton key={row.exam} row={row} onShow={onShow} />);
   return openExam ? (
@@ -212,6 +211,7 @@ export function OwnExam({link, shown, confirm, onClose}: OwnExamProps) {
   const [exam] = useExam(link, shown.exam);
   const [host, dialog] = useReaderHost(link, shown.exam, confirm);
   const phoneAction = readerAction(exam, 'tell_result');
+  const callAction = readerAction(exam, 'record_call');
   useEffect(() => {
     if (exam && phoneAction && shown.purpose === 'told') openAction(host, exam, phoneAction);
   }, [!exam]);
@@ -219,6 +219,8 @@ export function OwnExam({link, shown, confirm, onClose}: OwnExamProps) {
   return (
     <>
       <ExamDialog number={shown.exam} link={link} revision={revision} onClose={onClose}>
+        {exam && callAction && <ActionButton host={host} exam={exam} action={callAction} />}
+        {exam && <DeferButton host={host} row={exam} />}
         {exam && phoneAction && <ActionButton host={host} exam={exam} action={phoneAction} />}
       </ExamDialog>
       {dialog}

@@ -8,15 +8,18 @@ import {useEffect, useLayoutEffect, useRef, useState} from 'react';
 
 import {useAlarm} from '../common/alarms';
 import {tr} from '../common/labels';
-import {useMessages} from '../common/queries';
+import {useMessages, usePolling} from '../common/queries';
 import type {ScreenProps} from '../common/screen';
 import {onWindow} from '../common/signal';
 import type {Epoch, Event} from '../common/types';
 import {useIsVisible} from '../common/visibility';
 import {Button, Dialog} from '../design/controls';
+import {useDialogStack} from '../design/dialog_stack';
 import {announce, Notices, withdraw} from '../design/notices';
+import {useExamList} from '../exam/lists';
 import {useViewerClosing} from '../exam/viewer_windows';
 import {useConfirmation} from '../worklist/confirmation';
+import {ReaderCall, useCallPause} from './calls';
 import {announcementOf, endedByReader, soundOf} from './events';
 import {History} from './history';
 import {Availability, DraftList, News, OwnExam, Waiting} from './lists';
@@ -65,19 +68,25 @@ export function Reader({me, link}: ScreenProps) {
   const {reader, assignment, offDuty, hide} = useReaderState(link, ({exam, urgency}) => {
     if (exam !== wanted) raise(`${tr('reader_assigned')} ${urgency.toUpperCase()}`, urgency);
   });
+  const news = useExamList(link, 'mine');
+  usePolling(news.reload);
+  const {calling, signCritical} = useCallPause(link, reader);
+  const [awaitImages, setAwaitImages] = useState<string[]>([]);
+  const [renderCallDialog, openCallDialog] = useDialogStack();
   const finish = ({exam, epoch}: {exam?: string; epoch?: Epoch}) => {
     hide(exam, epoch);
     close(exam);
   };
   const onEvent = (event: Event) => {
     const {exam = ''} = event;
-    const isOwnRevision = event.kind === 'ReportRevised' && event.by === me.name;
-    const notice = !isOwnRevision && announcementOf(event, assignment?.exam ?? '', openExam.current);
+    const isOwn = ['ReportRevised', 'CriticalAcked'].includes(event.kind) && event.by === me.name;
+    const notice = !isOwn && announcementOf(event, assignment?.exam ?? '', openExam.current);
     if (notice) announce({...notice, onOpen: () => exam !== openExam.current && show(exam)});
     else if (/^Read(Offered|Accepted)/.test(event.kind)) withdraw('announcement ' + exam);
     const sound = soundOf(event, openExam.current);
     if (sound) raise(tr(event.kind === 'UrgencySet' ? 'event_UrgencySet' : 'reader_news_alarm'), sound);
     if (endedByReader.has(event.kind)) finish(event);
+    if (event.kind === 'ImagesWanted') setAwaitImages((all) => [...all, exam]);
     if (event.kind === 'SetAsideAsked') setUrgent(event.exam ?? '');
   };
   useMessages(link, (message) => message.op === 'events' && message.events.forEach(onEvent));
@@ -99,7 +108,22 @@ export function Reader({me, link}: ScreenProps) {
     setWanted(draft.exam);
     setOpened(draft);
   };
-  const availability = <Availability link={link} reader={reader} offDuty={offDuty} onResume={setWanted} />;
+  const availability = (
+    <Availability link={link} reader={reader} offDuty={offDuty} isCalling={!!calling} onResume={setWanted} />
+  );
+  const critical = news.rows.filter((row) => row.flags.includes('critical')).map((row) => row.exam);
+  const calls = [...new Set([calling, ...critical, ...awaitImages])]
+    .filter((exam) => exam && exam !== opened?.exam)
+    .map((exam) => (
+      <ReaderCall
+        key={exam}
+        link={link}
+        number={exam}
+        open={openCallDialog}
+        confirm={confirm}
+        onReceived={() => setAwaitImages((all) => all.filter((one) => one !== exam))}
+      />
+    ));
   const offered = offer && (
     <Offer
       key={'offer ' + offer.exam}
@@ -133,9 +157,11 @@ export function Reader({me, link}: ScreenProps) {
           confirm={confirm}
           onBack={() => close(opened.exam)}
           onHistory={() => setDialog('history')}
+          signCritical={signCritical}
           onSigned={() => finish(opened)}>
           {offDuty && availability}
-          <News link={link} openExam={opened.exam} onShow={show} />
+          {calls}
+          <News news={news.rows} openExam={opened.exam} onShow={show} />
           <Notices count={2} />
           {confirmation}
           <Waiting link={link} isCompact />
@@ -157,13 +183,15 @@ export function Reader({me, link}: ScreenProps) {
             />
           </div>
           <div>
+            {calls}
             <Notices />
-            <News link={link} onShow={show} />
+            <News news={news.rows} onShow={show} />
             <DraftList link={link} onOpen={reopen} onShow={show} />
             <History me={me} link={link} onShow={show} />
           </div>
         </div>
       )}
+      {renderCallDialog(null)}
       {dialog === 'phrases' && <PhrasesDialog store={phrases} onClose={() => setDialog('')} />}
       {dialog === 'history' && (
         <Dialog title={tr('history_shift')} region="history" isWide onClose={() => setDialog('')}>

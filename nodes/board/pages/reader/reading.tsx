@@ -3,6 +3,7 @@
 
 import {useState, type ReactNode} from 'react';
 
+import type {ActionHost} from '../actions/action_dialog';
 import {useAlarm} from '../common/alarms';
 import {tr} from '../common/labels';
 import type {Link} from '../common/link';
@@ -21,6 +22,11 @@ import {Deadline} from '../exam/timeline';
 import {imageChange, type ImageChange} from '../exam/viewer';
 import {useFollowingViewer, useOtherViewed} from '../exam/viewer_windows';
 import {PreliminaryWarning} from '../local/reports';
+import {causesOf, deferralsOf} from '../waits/causes';
+import {CriticalLine} from '../waits/critical_line';
+import {Instructions} from '../waits/instructions';
+import {CauseLine, DeferButton, Deferrals} from '../waits/lines';
+import type {CriticalSigning} from './calls';
 import type {PhraseStore} from './phrases';
 import {usePriorsTab} from './priors';
 import {Editor} from './report';
@@ -40,6 +46,7 @@ interface ReadingProps {
   /** Confirms an action of the user. */
   confirm: (text: string) => void;
   onBack: () => void;
+  signCritical: CriticalSigning;
   onSigned: () => void;
   onHistory: () => void;
   /** What concerns other exams. It waits in a corner. */
@@ -86,6 +93,8 @@ export function Reading(props: ReadingProps) {
               {tr('reader_undelivered')}
             </p>
           )}
+          {details && <CriticalLine exam={details} />}
+          {details && isAssigned && <Overdue host={host} exam={details} />}
           {change && <ImagesChanged exam={details} change={change} onSeen={markSeen} />}
           <LateResult exam={details} link={link} onDone={again} />
           <AckChange exam={known} link={link} onDone={again} />
@@ -113,6 +122,7 @@ export function Reading(props: ReadingProps) {
           isAsked={props.isAsked}
           hasImageChange={!!change}
           confirm={confirm}
+          signCritical={props.signCritical}
           onSigned={props.onSigned}
         />
         <div className="panel file">
@@ -135,6 +145,21 @@ export function Reading(props: ReadingProps) {
           />
         </div>
       </div>
+    </div>
+  );
+}
+
+/** It makes no sound, which would interrupt the reading that is late. */
+function Overdue({host, exam}: {host: ActionHost; exam: Exam}) {
+  const causes = causesOf(exam).filter(({task}) => !task);
+  if (causes.length + deferralsOf(exam).length === 0) return null;
+  return (
+    <div className="callout calm" data-region="overdue">
+      {causes.map((cause) => (
+        <CauseLine key={cause.name} cause={cause} now={host.link.now()} />
+      ))}
+      <Deferrals row={exam} />
+      <DeferButton host={host} row={exam} causes={causes} />
     </div>
   );
 }
@@ -230,6 +255,7 @@ function Colleagues({link, exam, isAssigned, again}: ColleaguesProps) {
           <Texts exam={parent} link={link} onDone={parentAgain} isReadOnly />
         </div>
       )}
+      <Instructions link={link} exam={exam} onDone={again} />
       <Opinions exam={exam} />
       <ExamNotes exam={exam} without={[...highlightedNotes, 'ReadAsked']} />
     </>

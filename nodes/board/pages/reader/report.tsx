@@ -25,6 +25,7 @@ import {
 } from '../exam/read_back';
 import {warnUnsent} from '../exam/unsent_notices';
 import {usePhonePrompt} from '../local/reports';
+import type {CriticalSigning} from './calls';
 import {normalReportFor, regionParts, type NormalReport} from './normal_reports';
 import {templatesFor, type Entry} from './phrase_list';
 import {PhrasesDialog, type PhraseStore} from './phrases';
@@ -130,6 +131,7 @@ interface EditorProps {
   isAsked: boolean;
   hasImageChange: boolean;
   confirm: (text: string) => void;
+  signCritical: CriticalSigning;
   onSigned: () => void;
 }
 
@@ -161,7 +163,10 @@ export function Editor(props: EditorProps) {
       else confirm(tr('preliminary_sent', exam.exam));
       setAsked(null);
     } else {
-      confirm(await whileSigning(exam.exam, sign(exam, epoch, asked, confirmed, promptToPhone, props.link)));
+      const signNow = () =>
+        whileSigning(exam.exam, sign(exam, epoch, asked, confirmed, promptToPhone, props.link));
+      const needsCall = !!confirmed.critical && !isOpinion(exam) && !isLate;
+      confirm(await (needsCall ? props.signCritical(exam.parent || exam.exam, signNow) : signNow()));
       asked.forget();
       props.onSigned();
     }

@@ -61,7 +61,14 @@ export function CancelRequest({host, exam}: {host: ActionHost; exam: Exam}) {
   );
 }
 
-const readingSteps: ActionName[] = ['tell_result', 'ask_read', 'want_images', 'release', 'suspend'];
+const readingSteps: ActionName[] = [
+  'tell_result',
+  'record_call',
+  'ask_read',
+  'want_images',
+  'release',
+  'suspend',
+];
 
 interface StepsProps {
   host: ActionHost;

@@ -9,6 +9,8 @@ import {tr} from '../common/labels';
 import {useExam} from '../common/queries';
 import {Button} from '../design/controls';
 import {ExamDialog} from '../exam/dialog';
+import {deferrable} from '../waits/causes';
+import {DeferButton} from '../waits/lines';
 import type {Screen} from './context';
 import {MergeButton} from './merge';
 import {LinkedStudiesButton} from './study_dialogs';
@@ -23,17 +25,22 @@ interface ExamActionsProps {
   onDone: (name: ActionName) => void;
 }
 
-export function ExamActions({screen, exam, names, onDone, ...appearance}: ExamActionsProps) {
-  const host: ActionHost = {
+export function hostOf(screen: Screen, exam: Target, onDone: (name: ActionName) => void): ActionHost {
+  return {
     screen: 'regulator',
     link: screen.link,
     open: screen.openDialog,
     onDone: (name) => {
       const text = name === 'ask_cancel' ? 'cancel_pending' : 'reg_action_done';
       screen.confirm(tr(text, exam.exam, actionLabel('regulator', name)));
+      if (name === 'claim') screen.showClaimed(exam.exam);
       onDone(name);
     },
   };
+}
+
+export function ExamActions({screen, exam, names, onDone, ...appearance}: ExamActionsProps) {
+  const host = hostOf(screen, exam, onDone);
   return (
     <>
       {actionsOf(exam, names).map((action) => (
@@ -45,6 +52,7 @@ export function ExamActions({screen, exam, names, onDone, ...appearance}: ExamAc
 
 const main: ActionName[] = ['claim', 'resume'];
 const common: ActionName[] = [
+  'record_call',
   'provide_info',
   'ack_critical',
   'grant_cancel',
@@ -71,14 +79,13 @@ const buttonsMax = 4;
 interface RecordDialogProps {
   screen: Screen;
   number: string;
-  onClaimed: () => void;
 }
 
-export function RecordDialog({screen, number, onClaimed}: RecordDialogProps) {
+export function RecordDialog({screen, number}: RecordDialogProps) {
   const [exam, reload] = useExam(screen.link, number);
   const [isExpanded, setIsExpanded] = useState(false);
   const isFolded = !isExpanded && actionsOf(exam, [...main, ...common, ...rare]).length > buttonsMax;
-  const onDone = (name: ActionName) => (name === 'claim' ? onClaimed() : reload());
+  const onDone = (name: ActionName) => (name === 'claim' ? screen.closeDialog() : reload());
   return (
     <ExamDialog number={number} link={screen.link} onClose={screen.closeDialog}>
       {exam && (
@@ -95,7 +102,10 @@ export function RecordDialog({screen, number, onClaimed}: RecordDialogProps) {
               onClick={() => setIsExpanded(true)}
             />
           ) : (
-            <ExamActions screen={screen} exam={exam} names={rare} onDone={onDone} />
+            <>
+              <ExamActions screen={screen} exam={exam} names={rare} onDone={onDone} />
+              <DeferButton host={hostOf(screen, exam, onDone)} row={exam} causes={deferrable(exam)} />
+            </>
           )}
         </>
       )}

@@ -11,5 +11,7 @@ export interface Screen {
   closeDialog: () => void;
   /** Shows an exam's full record, with the actions on it. */
   openRecord: (exam: string) => void;
+  /** Shows a request that the user has just claimed. */
+  showClaimed: (exam: string) => void;
   confirm: (text: string) => void;
 }

@@ -9,12 +9,15 @@ import {useExam, useMessages, usePolling, useTicks} from '../common/queries';
 import {durationText} from '../common/time';
 import type {Card, Row} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
-import {Badge, Panel} from '../design/layout';
+import {Panel} from '../design/layout';
 import {useNotices} from '../design/notices';
-import {TaskReason} from '../exam/brief';
+import {TaskReasons} from '../exam/brief';
+import {reasonText} from '../exam/history';
 import {countOf, CutNote, useExamList, type ExamList} from '../exam/lists';
 import {examName} from '../exam/wording';
 import {UnreadBadge} from '../messages/thread';
+import {callOf, hospitalPhoneOf, remediesOf, type Cause} from '../waits/causes';
+import {CauseLine, DeferButton, Deferrals} from '../waits/lines';
 import {
   column,
   ExamCell,
@@ -24,17 +27,16 @@ import {
   WithPhones,
   WorkTable,
 } from '../worklist/columns';
-import {ExamActions} from './actions';
+import {ExamActions, hostOf} from './actions';
 import type {Screen} from './context';
 import {MergeButton} from './merge';
 import {taskText} from './notices';
 import {insteadOfUltrasound, type CallForm} from './phone_form';
 import {inState, isAnnounced, totalOf, type Item, type Requests} from './requests';
-import type {Todo} from './task_list';
+import type {Pending} from './task_list';
 import {CloseTask, useHospitalPhones, type TodoProps} from './tasks';
 
 const stalledMax = 200;
-const answerMs = 600000;
 /** The regulator gets no event for what technologists do. */
 const reloadMs = 30000;
 /** In these states, the reader answers a cancellation. */
@@ -44,6 +46,7 @@ interface Entry {
   key: string;
   exam: Row | Card;
   status: ReactNode;
+  phone?: string;
   actions?: ReactNode;
 }
 
@@ -78,10 +81,10 @@ function Entries({screen, name, entries, count, note, firstCount = 6}: EntriesPr
     column<Entry>('urgency', ({exam}) => <UrgencyCode value={exam.urgency} />),
     column<Entry>('patient', ({exam}) => <Patient screen={screen} exam={exam} />),
     column<Entry>('exam', ({exam}) => <ExamCell exam={exam} text={examName(exam)} />),
-    column<Entry>('place', ({exam}) => (
+    column<Entry>('place', ({exam, phone}) => (
       <PlaceCell
         name={exam.establishment}
-        phone={('callback_phone' in exam && exam.callback_phone) || phoneOf(exam.establishment)}
+        phone={phone || ('callback_phone' in exam && exam.callback_phone) || phoneOf(exam.establishment)}
       />
     )),
     column<Entry>('status', ({status}) => status),
@@ -103,32 +106,53 @@ function Entries({screen, name, entries, count, note, firstCount = 6}: EntriesPr
   );
 }
 
-function taskEntry(props: TodoProps): Entry {
-  const {screen, todo, onDone} = props;
-  const {row, task, key} = todo;
-  const lateMs = screen.link.now() - Date.parse(task.due_at);
+function TaskButtons(props: TodoProps) {
+  const {
+    screen,
+    todo: {row, task},
+    onDone,
+  } = props;
   const isIdentity = task.task === 'identity';
   const closing = isIdentity
     ? {label: tr('reg_identity_ok'), text: tr('reg_identity_how')}
     : {label: tr('reg_done')};
+  return (
+    <>
+      {(isIdentity || task.task === 'order_awaited') && (
+        <MergeButton screen={screen} exam={row} isSmall onDone={onDone} />
+      )}
+      {task.may_close && <CloseTask {...closing} {...props} isSmall />}
+    </>
+  );
+}
+
+/** One row for each exam. With several causes, each task has its buttons under its own line. */
+function pendingEntry(screen: Screen, {row, causes}: Pending, onDone: () => void): Entry {
+  const buttonsOf = (cause: Cause) =>
+    cause.task &&
+    !callOf(row, cause) && (
+      <TaskButtons screen={screen} todo={{row, task: cause.task, key: cause.name}} onDone={onDone} />
+    );
   return {
-    key,
+    key: row.exam,
     exam: row,
+    phone: hospitalPhoneOf(row, causes[0]),
     status: (
       <>
-        {taskText(task.task)}{' '}
-        {(task.overdue || lateMs > 0) && (
-          <Badge tone="bad">{`${tr('reg_late')} ${durationText(lateMs)}`}</Badge>
-        )}
-        <TaskReason link={screen.link} row={row} task={task.task} />
+        {causes.map((cause) => (
+          <div key={cause.name}>
+            <CauseLine cause={cause} now={screen.link.now()} />
+            {causes.length > 1 && buttonsOf(cause)}
+          </div>
+        ))}
+        <TaskReasons link={screen.link} row={row} names={causes.map(({name}) => name)} />
       </>
     ),
     actions: (
       <>
-        {(isIdentity || task.task === 'order_awaited') && (
-          <MergeButton screen={screen} exam={row} isSmall onDone={onDone} />
-        )}
-        {task.may_close && <CloseTask {...closing} {...props} isSmall />}
+        <ExamActions screen={screen} exam={row} names={remediesOf(causes)} isSmall onDone={onDone} />
+        {causes.length === 1 && buttonsOf(causes[0])}
+        <DeferButton host={hostOf(screen, row, onDone)} row={row} causes={causes} />
       </>
     ),
   };
@@ -139,13 +163,10 @@ function OpenQuestion({link, item}: {link: Link; item: Item}) {
   const [exam] = useExam(link, item.question ? '' : item.exam);
   const note = exam?.notes?.filter((one) => one.event === 'InfoRequested').pop();
   const waitedMs = link.now() - (note ? Date.parse(note.at) : item.since);
-  const isLate = waitedMs > answerMs;
   return (
     <>
       {item.question || (note?.text ?? '…')}
-      <small className={isLate ? 'bad' : undefined}>
-        {(isLate ? '! ' : '') + tr('lasting', durationText(waitedMs))}
-      </small>
+      <small>{tr('lasting', durationText(waitedMs))}</small>
     </>
   );
 }
@@ -163,7 +184,7 @@ function TakeAnnounced({link, exam}: {link: Link; exam: string}) {
 
 function Reason({link, exam}: {link: Link; exam: string}) {
   const [details] = useExam(link, exam);
-  return <WithPhones text={details?.reason ?? ''} />;
+  return <WithPhones text={details ? reasonText(details) : ''} />;
 }
 
 function CtInstead({link, exam, onCall}: {link: Link; exam: string; onCall: (form: CallForm) => void}) {
@@ -198,18 +219,27 @@ interface FollowUpProps {
   screen: Screen;
   requests: Requests;
   open: ExamList;
-  todos: Todo[];
+  todos: Pending[];
+  deferred: Row[];
   unread: Row[];
   onTasksChanged: () => void;
   onCall: (form: CallForm) => void;
 }
 
-export function FollowUp({screen, requests, open, todos, unread, onTasksChanged, onCall}: FollowUpProps) {
+export function FollowUp({
+  screen,
+  requests,
+  open,
+  todos,
+  deferred,
+  unread,
+  onTasksChanged,
+  onCall,
+}: FollowUpProps) {
   useTicks(5000);
   const {link} = screen;
   const refused = useExamList(link, 'REFUSED');
   const {rows, reload} = open;
-  usePolling(reload, reloadMs);
   usePolling(onTasksChanged, reloadMs);
   useStalledNotices(screen, rows);
 
@@ -233,7 +263,7 @@ export function FollowUp({screen, requests, open, todos, unread, onTasksChanged,
   const cancellations = rows
     .filter((row) => row.flags.includes('cancel_asked') && !readingStates.includes(row.state))
     .map((row) => entry(row, progress(row), actions(row, 'grant_cancel', 'refuse_cancel')));
-  const tasks = todos.map((todo) => taskEntry({screen, todo, onDone: onTasksChanged}));
+  const tasks = todos.map((todo) => pendingEntry(screen, todo, onTasksChanged));
   const messages = unread.map((row) =>
     entry(
       row,
@@ -279,7 +309,13 @@ export function FollowUp({screen, requests, open, todos, unread, onTasksChanged,
     <>
       <CutNote lists={[open]} />
       <Entries screen={screen} name="cancels" entries={cancellations} />
-      <Entries screen={screen} name="tasks" entries={tasks} />
+      <Entries screen={screen} name="tasks" entries={tasks} firstCount={12} />
+      <Entries
+        screen={screen}
+        name="deferred"
+        entries={deferred.map((row) => entry(row, <Deferrals row={row} />))}
+        firstCount={3}
+      />
       <Entries screen={screen} name="messages" entries={messages} />
       <Entries
         screen={screen}

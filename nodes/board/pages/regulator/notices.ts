@@ -3,13 +3,14 @@
 import {tr} from '../common/labels';
 import type {Notice} from '../common/notice_list';
 import type {Row} from '../common/types';
+import {waitKey} from '../waits/causes';
 import {arrangeTasks} from './task_list';
 
 export function taskText(task: string) {
   return tr('task_' + task);
 }
 
-/** @param rows The exams that have a task, or that their hospital asks to cancel. */
+/** @param rows The exams that have a task or a due wait, or that their hospital asks to cancel. */
 export function noticesOf(rows: Row[], open: (exam: string) => void): Notice[] {
   const notice = ({exam}: Row, cause: string, tone: Notice['tone']) => ({
     key: `${cause} ${exam}`,
@@ -19,8 +20,8 @@ export function noticesOf(rows: Row[], open: (exam: string) => void): Notice[] {
     onOpen: () => open(exam),
   });
   return [
-    ...arrangeTasks(rows).others.map(({row, task}) =>
-      notice(row, 'task_' + task.task, task.alert === 'notice' ? 'info' : 'warn'),
+    ...arrangeTasks(rows).others.map(({row, causes: [{name, alert}]}) =>
+      notice(row, waitKey(name), alert === 'notice' ? 'info' : 'warn'),
     ),
     ...rows
       .filter((row) => row.flags.includes('cancel_asked'))

@@ -12,10 +12,11 @@ import {Side} from '../exam/facts';
 import {countOf, type ExamList} from '../exam/lists';
 import {examName} from '../exam/wording';
 import {PendingList} from '../shell/outage';
+import {isDue, waitOf} from '../waits/causes';
 import {UrgencyCode} from '../worklist/columns';
 import {classes, joined} from '../worklist/text';
 import type {RegulationState} from './regulation_state';
-import {inState, isOverdue, isVital, receivedAt, shownMax, totalOf, type Item} from './requests';
+import {inState, isVital, receivedAt, shownMax, totalOf, type Item} from './requests';
 
 const queueButtons = () => [...document.querySelectorAll<HTMLElement>('.reg-item')];
 
@@ -34,6 +35,7 @@ function moveFocus(event: KeyboardEvent) {
 interface RequestProps {
   item: Item;
   now: number;
+  isLate: boolean;
   isMine: boolean;
   isCurrent: boolean;
   isAlerting: boolean;
@@ -41,9 +43,8 @@ interface RequestProps {
   onOpen: () => void;
 }
 
-function Request({item, now, isMine, isCurrent, isAlerting, hasUnread, onOpen}: RequestProps) {
+function Request({item, now, isLate, isMine, isCurrent, isAlerting, hasUnread, onOpen}: RequestProps) {
   const {card, state} = item;
-  const isLate = isOverdue(item, now);
   const isOthers = state === 'IN_REGULATION' && !isMine;
   return (
     <button
@@ -94,6 +95,7 @@ export function Queue({user, link, state, open, unread, onOpen}: QueueProps) {
   const mine = claimed.filter((one) => one.by === user);
   const others = claimed.filter((one) => one.by !== user);
   const items = [...mine, ...waiting.slice(0, shownMax), ...others];
+  const late = new Set(open.rows.filter((row) => isDue(waitOf(row, 'regulator'))).map((row) => row.exam));
   const isCut = waiting.length > shownMax;
   const total = totalOf(waiting.length, open.isLoaded ? countOf(open, {states: ['REQUESTED']}) : undefined);
   usePolling(() => isCut && open.reload()); // a request at the back of a long queue comes without an event
@@ -115,6 +117,7 @@ export function Queue({user, link, state, open, unread, onOpen}: QueueProps) {
               <Request
                 item={item}
                 now={link.now()}
+                isLate={item.state === 'REQUESTED' && late.has(item.exam)}
                 isMine={mine.includes(item)}
                 isCurrent={item.exam === state.current?.exam}
                 isAlerting={state.alerting.has(item.exam)}

@@ -21,6 +21,8 @@ import {useDialogStack} from '../design/dialog_stack';
 import {Icon} from '../design/icons';
 import {Notices, useNotices} from '../design/notices';
 import {CutNote, useExamList} from '../exam/lists';
+import {deferralsOf, newestRows} from '../waits/causes';
+import {useDueList, useWaitChimes} from '../waits/due';
 import {Confirmation, useConfirmation} from '../worklist/confirmation';
 import {classes} from '../worklist/text';
 import {RecordDialog} from './actions';
@@ -120,8 +122,12 @@ export function Regulator({me, link}: ScreenProps) {
   const open = useExamList(link, 'open');
   const tasks = useExamList(link, 'tasks');
   const unread = useExamList(link, 'messages');
-  const todos = arrangeTasks(tasks.rows);
-  useNotices(current ? noticesOf(tasks.rows, openRecord) : []);
+  const due = useDueList(link);
+  const pending = newestRows(tasks, due);
+  const reload = () => [tasks, due, open].forEach((list) => list.reload());
+  const todos = arrangeTasks(pending);
+  useNotices(current ? noticesOf(pending, openRecord) : []);
+  useWaitChimes(link, pending);
   const taskAlarm = useTaskAlarm(link, todos.alerting);
   const studies = useStudies(link);
   const refusals = useRefusals(link);
@@ -134,15 +140,11 @@ export function Regulator({me, link}: ScreenProps) {
   const waiting = inState(state.requests, 'REQUESTED');
   const idleText = waiting.length === 0 ? 'reg_idle_empty' : isPhysician ? 'reg_idle' : 'reg_idle_assistant';
   const closeDialog = () => openDialog(null);
-  const screen: Screen = {link, openDialog, closeDialog, openRecord, confirm};
+  const screen: Screen = {link, openDialog, closeDialog, openRecord, showClaimed: choose, confirm};
   const claim = (exam: string) => run(() => command('claim', link.role, {exam}).then(() => choose(exam)));
 
   function openRecord(exam: string) {
-    const onClaimed = () => {
-      closeDialog();
-      choose(exam);
-    };
-    openDialog(() => <RecordDialog screen={screen} number={exam} onClaimed={onClaimed} />);
+    openDialog(() => <RecordDialog screen={screen} number={exam} />);
   }
   /** An assistant reads a request before claiming it, because the claim keeps the physician from it. */
   const openRequest = ({exam, by, state: stage}: Item) => {
@@ -205,10 +207,10 @@ export function Regulator({me, link}: ScreenProps) {
           />
         ))}
       </div>
-      <CutNote lists={[tasks]} />
+      <CutNote lists={[tasks, due]} />
       <div className={classes('attention-list', taskAlarm.isAlerting && 'reg-ringing')}>
         {todos.pressing.map((todo) => (
-          <PressingTask key={todo.key} screen={screen} todo={todo} onDone={tasks.reload} />
+          <PressingTask key={todo.key} screen={screen} todo={todo} onDone={reload} />
         ))}
         <FailingLinks links={refusals.links} />
         <Refusals link={link} messages={refusals.messages} through={refusals.through} />
@@ -247,7 +249,8 @@ export function Regulator({me, link}: ScreenProps) {
             open={open}
             todos={todos.others}
             unread={unread.rows}
-            onTasksChanged={tasks.reload}
+            deferred={newestRows(open, tasks, due).filter((row) => deferralsOf(row).length > 0)}
+            onTasksChanged={reload}
             onCall={openCall}
           />
           <OtherStudies screen={screen} studies={studies} />

@@ -18,8 +18,6 @@ export interface Item {
 export type Requests = Map<string, Item>;
 
 const regulatedStates: ExamState[] = ['REQUESTED', 'IN_REGULATION', 'NEEDS_INFO'];
-const vitalClaimMs = 30000;
-const claimMs = 120000;
 
 /** The hospital performs the exam and has only announced it. */
 export function isAnnounced({state, card}: Pick<Item, 'state' | 'card'>) {
@@ -77,10 +75,6 @@ export const shownMax = 200;
 export function totalOf(sent: number, counted: number | undefined) {
   if (sent <= shownMax) return sent;
   return counted === undefined ? undefined : Math.max(sent, counted);
-}
-
-export function isOverdue(item: Item, now: number) {
-  return item.state === 'REQUESTED' && now - receivedAt(item) > (isVital(item) ? vitalClaimMs : claimMs);
 }
 
 /** The room keeps the flag `modality_unknown` after a regulator has set the modality. */

@@ -1,6 +1,7 @@
 // Arranges the tasks of the regulator and the assistant.
 
 import type {Row, Task} from '../common/types';
+import {causesOf, soundKey, waitOf, type Cause} from '../waits/causes';
 import {studyTasks} from './study_list';
 
 export interface Todo {
@@ -9,10 +10,26 @@ export interface Todo {
   key: string;
 }
 
+/** An exam's row in the table of tasks. */
+export interface Pending {
+  row: Row;
+  causes: Cause[];
+}
+
+const isListed = ({name, task, alert}: Cause) =>
+  (alert === 'chime' || alert === 'notice') && !task?.only_new_text && !studyTasks.includes(name);
+const isSilent = ({causes}: Pending) => causes[0].alert === 'notice';
+export const taskCause = (row: Row, task: Task): Cause => ({
+  name: task.task,
+  task,
+  wait: waitOf(row, task.task),
+});
+const keyOf = (row: Row, task: Task) => soundKey(row, taskCause(row, task));
+
 /** Ringing tasks and new text stand above everything else. A task without an alert is another role's. */
 export function arrangeTasks(rows: Row[]) {
   const all: Todo[] = rows
-    .flatMap((row) => row.tasks.map((task) => ({row, task, key: `${row.exam} ${task.task} ${task.due_at}`})))
+    .flatMap((row) => row.tasks.map((task) => ({row, task, key: keyOf(row, task)})))
     .sort((a, b) => a.row.urgency.localeCompare(b.row.urgency) || a.task.due_at.localeCompare(b.task.due_at));
   const having = (...alerts: string[]) => all.filter(({task}) => alerts.includes(task.alert ?? ''));
   const alerting = [...having('alarm'), ...having('ring')];
@@ -21,7 +38,10 @@ export function arrangeTasks(rows: Row[]) {
   return {
     alerting,
     pressing: [...alerting.filter((one) => !isOfStudy(one)), ...texts],
-    others: having('chime', 'notice').filter((one) => !isOfStudy(one) && !texts.includes(one)),
+    others: rows
+      .map((row) => ({row, causes: causesOf(row).filter(isListed)}))
+      .filter(({causes}) => causes.length > 0)
+      .sort((a, b) => Number(isSilent(a)) - Number(isSilent(b))),
     ofStudies: all.filter(isOfStudy),
   };
 }

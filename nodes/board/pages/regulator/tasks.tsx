@@ -8,17 +8,20 @@ import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useDirectory, useExam, useMessages} from '../common/queries';
 import {Button, Trouble, useAction} from '../design/controls';
-import {ExamBrief, TaskReason} from '../exam/brief';
+import {ExamBrief, TaskReasons} from '../exam/brief';
 import {isFinished} from '../exam/lists';
 import {Side} from '../exam/facts';
+import {stateLabel} from '../exam/progress';
 import {examName} from '../exam/wording';
+import {callOf} from '../waits/causes';
+import {DeferButton} from '../waits/lines';
 import {PhoneLink, UrgencyCode} from '../worklist/columns';
 import {joined} from '../worklist/text';
-import {ExamActions} from './actions';
+import {ExamActions, hostOf} from './actions';
 import type {Screen} from './context';
 import {MergeButton} from './merge';
 import {taskText} from './notices';
-import type {Todo} from './task_list';
+import {taskCause, type Todo} from './task_list';
 
 export interface TodoProps {
   screen: Screen;
@@ -40,7 +43,12 @@ export function useTaskAlarm(link: Link, todos: Todo[]) {
   const alerting = todos.find((one) => !muted.includes(one.key));
   const shown = alerting ?? todos.find(Boolean);
   const sound = !alerting ? '' : alerting.task.alert === 'alarm' ? 'p0' : 'p1';
-  useAlarm(shown ? taskText(shown.task.task) : '', sound, shown?.key);
+  useAlarm(
+    shown ? taskText(shown.task.task) : '',
+    sound,
+    shown?.key,
+    shown && {exam: shown.row.exam, patient: shown.row.exam},
+  );
   return {isAlerting: !!alerting, mute: () => setMuted(todos.map((one) => one.key))};
 }
 
@@ -109,6 +117,9 @@ function ChangeAnswers(props: TodoProps) {
 
 function CallAnswers(props: TodoProps) {
   const {screen, todo, onDone} = props;
+  const call = callOf(todo.row, taskCause(todo.row, todo.task));
+  if (call)
+    return <ExamActions screen={screen} exam={todo.row} names={[call.name]} kind="main" onDone={onDone} />;
   return (
     <>
       <CloseTask label={tr('reg_called')} {...props} />
@@ -162,6 +173,7 @@ export function PressingTask(props: TodoProps) {
   const {screen, todo} = props;
   const {row, task} = todo;
   const phoneOf = useHospitalPhones();
+  const cause = taskCause(row, task);
   const Answers = decisions[task.task] ?? CallAnswers;
   return (
     <section
@@ -177,13 +189,14 @@ export function PressingTask(props: TodoProps) {
         </div>
         <UrgencyCode value={row.urgency} />
         <Side exam={row} />
-        <span>{joined(examName(row), tr('state_' + row.state), placeName(row.establishment))}</span>
-        <PhoneLink phone={phoneOf(row.establishment)} />
+        <span>{joined(examName(row), stateLabel(row), placeName(row.establishment))}</span>
+        {!task.say && <PhoneLink phone={row.phone || phoneOf(row.establishment)} />}
       </header>
-      <TaskReason link={screen.link} row={row} task={task.task} />
+      <TaskReasons link={screen.link} row={row} names={[task.task]} />
       {task.task === 'phone_hospital' && <p>{tr('reg_call_how')}</p>}
       <div className="actions">
         {task.may_close ? <Answers {...props} /> : <p className="soft">{tr('reg_for_physician')}</p>}
+        <DeferButton host={hostOf(screen, row, props.onDone)} row={row} causes={[cause]} />
         <RecordButton screen={screen} exam={row.exam} label={`${tr('reg_record')} ${row.exam}`} />
       </div>
     </section>

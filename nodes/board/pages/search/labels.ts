@@ -53,6 +53,7 @@ addTexts({
   search_state_READY: ['à lire', 'to be read'],
   search_state_OFFERED: ['proposé', 'offered'],
   search_state_PRELIMINARY: ['préliminaire', 'preliminary'],
+  search_state_DELIVERED: ['signé, disponible', 'signed, available'],
   search_state_CLOSED: ['signé, archivé', 'signed, archived'],
   search_late: ['en retard', 'late'],
   search_withheld: ['masqué', 'withheld'],

@@ -4,17 +4,26 @@ import test from 'node:test';
 import type {DeliveryIncident} from 'pages/common/api_types';
 import {alarmOf, decisionsOf, fold} from 'pages/duty/pending_decisions';
 import {vitalsOf, type Situation} from 'pages/duty/situation';
+import {waitKey} from 'pages/waits/causes';
 
-import {ago, night, row, task} from './night';
+import {ago, night, row, task, wait} from './night';
 
-const idsOf = (situation: Situation) => decisionsOf(situation).map((one) => one.id);
+const idsOf = (situation: Situation) =>
+  decisionsOf(situation).map(
+    (one) => (one.kind === 'exam' ? one.causes.map(({name}) => name).join('+') : '') + one.id,
+  );
 
 test('decisions are ordered by urgency, and an exam that needs none has none', () => {
   const rows = [
-    row('A', {deadline_at: ago(5)}),
-    row('B', {deadline_at: ago(5), state: 'READING'}),
+    row('A', {waits: [wait('reader')]}),
+    row('B', {waits: [wait('report', {stage: 'owner', alert: undefined})], state: 'READING'}),
     row('C', {tasks: [task('critical_result')], state: 'READING'}),
-    row('D', {urgency: 'p1', flags: ['urgency_lowered'], state: 'REQUESTED', received_at: ago(3)}),
+    row('D', {
+      urgency: 'p1',
+      flags: ['urgency_lowered'],
+      state: 'REQUESTED',
+      waits: [wait('regulator', {alert: 'alarm'})],
+    }),
     row('E', {urgency: 'p0', state: 'REQUESTED', received_at: ago(1)}),
     row('F', {urgency: 'p0'}),
     row('G', {flags: ['cancel_asked']}),
@@ -26,12 +35,12 @@ test('decisions are ordered by urgency, and an exam that needs none has none', (
     ['I', {not_free: ['Anne']}],
   ]);
   assert.deepEqual(idsOf(night(rows, {eligibility})), [
-    'p0F',
-    'unregulatedD',
+    'readerF',
+    'regulatorD',
     'critical_resultC',
-    'cancelG',
-    'nobodyH',
-    'overdueA',
+    'cancellationG',
+    'readerH',
+    'readerA',
   ]);
 });
 
@@ -51,31 +60,51 @@ test('undelivered reports are one incident for a hospital, but single tasks for 
 
 test('a late report is listed once, with or without its task', () => {
   const rows = [row('A', {state: 'DELIVERED', tasks: [task('settle_late')]}), row('B', {state: 'READING'})];
-  assert.deepEqual(idsOf(night(rows, {lateReports: rows})).sort(), ['late_reportB', 'settle_lateA']);
+  assert.deepEqual(idsOf(night(rows.map((one) => ({...one, flags: ['late_report']})))).sort(), [
+    'late_reportB',
+    'settle_lateA',
+  ]);
 });
 
 test('folding hides the fourth of a group, but never a P0', () => {
   const five = (prefix: string, more: object) => [1, 2, 3, 4, 5].map((i) => row(prefix + i, more));
-  const all = decisionsOf(night([...five('V', {urgency: 'p0'}), ...five('L', {deadline_at: ago(1)})]));
+  const all = decisionsOf(night([...five('V', {urgency: 'p0'}), ...five('L', {waits: [wait('reader')]})]));
   const {shown, folded} = fold(all, []);
-  assert.deepEqual([shown.length, [...folded]], [8, [['duty_kind_overdue', 2]]]);
-  assert.equal(fold(all, ['duty_kind_overdue']).shown.length, 10);
+  assert.deepEqual([shown.length, [...folded]], [8, [[waitKey('reader'), 2]]]);
+  assert.equal(fold(all, [waitKey('reader')]).shown.length, 10);
 });
 
-test('a second P0 is a new alarm, and an ordinary task is silent', () => {
+test('a second P0 is a new alarm, and a chime does not repeat', () => {
   const alarm = (...rows: ReturnType<typeof row>[]) => alarmOf(decisionsOf(night(rows)));
-  const [first, second] = ['A', 'B'].map((exam) => row(exam, {urgency: 'p0'}));
+  const [first, second] = ['A', 'B'].map((exam) =>
+    row(exam, {urgency: 'p0', waits: [wait('reader', {alert: 'alarm'})]}),
+  );
   assert.equal(alarm(first)?.isVital, true);
   assert.notEqual(alarm(first)?.id, alarm(first, second)?.id);
-  assert.equal(alarm(row('C', {tasks: [task('critical_result')]}))?.isVital, false);
+  assert.equal(alarm(row('C', {waits: [wait('scan', {stage: 'pager', alert: 'alarm'})]}))?.isVital, true);
   assert.equal(alarm(row('D', {tasks: [task('find_patient')]})), null);
 });
 
-test('a request that a regulator has opened and left undecided is a decision', () => {
-  const rows = [3, 6].map((minutes) =>
-    row(String(minutes), {state: 'IN_REGULATION', received_at: ago(minutes)}),
+test('an exam is one decision, whatever its state and however many waits it has', () => {
+  const waits = [wait('hold'), wait('critical_result')];
+  const held = row('A', {state: 'HELD', waits, tasks: [task('critical_result')]});
+  assert.deepEqual(idsOf(night([held])), ['critical_result+holdA']);
+});
+
+test('a P0 without a reader sounds only through its wait, unless the node has no waits', () => {
+  const sounds = (waits?: []) =>
+    !!alarmOf(decisionsOf(night([row('A', {urgency: 'p0'})], {incidents: {complete: true, waits}})));
+  assert.deepEqual([sounds([]), sounds()], [false, true]);
+});
+
+test('a deferred wait is no decision, even for a P0 or a task', () => {
+  const waits = ['reader', 'call_reader'].map((name) =>
+    wait(name, {stage: 'not_due', alert: undefined, deferred_until: ago(-5)}),
   );
-  assert.deepEqual(idsOf(night(rows)), ['regulation6']);
+  assert.deepEqual(
+    idsOf(night([row('A', {urgency: 'p0', waits, tasks: [task('call_reader', 'notice')]})])),
+    [],
+  );
 });
 
 test('a P0 in a local room counts as waiting, once', () => {

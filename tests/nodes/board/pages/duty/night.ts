@@ -1,6 +1,6 @@
 // Situations for the duty screen's tests. Rows have only the keys that its logic reads.
 
-import type {ReaderRow} from 'pages/common/api_types';
+import type {ReaderRow, Wait} from 'pages/common/api_types';
 import type {Directory, Row, Task} from 'pages/common/types';
 import type {Situation} from 'pages/duty/situation';
 import type {Counts} from 'pages/exam/lists';
@@ -17,6 +17,18 @@ export function task(kind: Task['task'], alert: Task['alert'] = 'chime'): Task {
   return {task: kind, owner: 'duty_head', due_at: ago(0), overdue: false, alert};
 }
 
+export function wait(name: string, more: Partial<Wait> = {}): Wait {
+  return {
+    wait: name,
+    stage: 'duty_head',
+    alert: 'chime',
+    since: ago(9),
+    due_at: ago(1),
+    remedies: [],
+    ...more,
+  } as Wait;
+}
+
 export function reader(name: string, state: string, exam = ''): ReaderRow {
   return {reader: name, role: 'reader', site: 'lyon', door: 'lyon', state, exam, units: 0};
 }
@@ -27,7 +39,7 @@ export function night(rows: Row[], more: Partial<Situation> = {}): Situation {
   for (const {urgency, state} of rows) counts[urgency][state] = (counts[urgency][state] ?? 0) + 1;
   const rules = {target_p0: '600000', target_p1: '1200000', target_p2: '2700000', duty_succession: '300000'};
   return {
-    me: {person: '7', site: 'lyon'},
+    me: {person: '7', site: 'lyon', roles: []},
     role: 'duty_head',
     now,
     isLive: true,
@@ -46,9 +58,9 @@ export function night(rows: Row[], more: Partial<Situation> = {}): Situation {
       lost_since: '',
     },
     heads: true,
-    room: {rows, counts, isLoaded: true, isCut: false, matching: rows.length, reload: () => {}},
+    room: {rows, counts, isLoaded: true, loadedAt: 0, isCut: false, matching: rows.length, reload: () => {}},
     tasks: rows.filter((one) => one.tasks.length > 0),
-    lateReports: [],
+    exams: rows,
     readers: [],
     roster: {binds: false, shifts: [], understaffed: []},
     incidents: {},

@@ -9,7 +9,7 @@ import {candidatesFor, shortlist} from 'pages/duty/readers';
 import {localTime, utcHours} from 'pages/duty/shifts';
 import {mayTakeDuty, standingOf, vitalsOf} from 'pages/duty/situation';
 
-import {ago, night, now, reader, row} from './night';
+import {ago, night, now, reader, row, wait} from './night';
 
 test('an urgency is judged by its longest wait', () => {
   const verdict = (minutes: number) => standingOf(night([row('A', {ready_at: ago(minutes)})]), 'p2').verdict;
@@ -18,11 +18,11 @@ test('an urgency is judged by its longest wait', () => {
 });
 
 test('a request that waits for a regulator is never on target, and becomes a decision', () => {
-  const after = (minutes: number) => {
-    const situation = night([row('A', {state: 'REQUESTED', received_at: ago(minutes)})]);
+  const after = (alert?: 'chime') => {
+    const situation = night([row('A', {state: 'REQUESTED', waits: [wait('regulator', {alert})]})]);
     return [standingOf(situation, 'p2').verdict, ...decisionsOf(situation).map((one) => one.id)];
   };
-  assert.deepEqual([1, 8].map(after), [['requested'], ['regulation', 'regulationA']]);
+  assert.deepEqual([after(), after('chime')], [['requested'], ['regulation', 'A']]);
 });
 
 test('a cut list or a lost connection is never reported as on target', () => {

@@ -4,7 +4,7 @@ import test from 'node:test';
 import 'pages/regulator/labels';
 import {noticesOf} from 'pages/regulator/notices';
 import {RegulationState} from 'pages/regulator/regulation_state';
-import {inState, isOverdue, totalOf} from 'pages/regulator/requests';
+import {inState, totalOf} from 'pages/regulator/requests';
 import {arrangeTasks} from 'pages/regulator/task_list';
 
 const at = (minute) => `2026-01-05T22:0${minute}:00Z`;
@@ -50,14 +50,6 @@ test('the length of a long queue is unknown until a list has counted it', () => 
   assert.equal(totalOf(3, 4), 3);
   assert.equal(totalOf(500, undefined), undefined);
   assert.equal(totalOf(500, 20000), 20000);
-});
-
-test('a vital request is overdue sooner than another', () => {
-  const {requests} = opened(submitted('A', 'p0'), submitted('B'));
-  assert.deepEqual(
-    [...requests.values()].map((one) => isOverdue(one, Date.parse(at(1)))),
-    [true, false],
-  );
 });
 
 test('only vital requests ring when the page opens, and every later one does until it is claimed', () => {

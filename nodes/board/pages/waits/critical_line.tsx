@@ -1,0 +1,51 @@
+// The one line that shows a critical result to every role: patient, finding, number, and who was told.
+
+import './waits.css';
+
+import type {CriticalResult} from '../common/api_types';
+import {addTexts, tr} from '../common/labels';
+import {patientName} from '../common/patient';
+import {dayAndTime} from '../common/time';
+import type {Exam} from '../common/types';
+import {criticalText} from '../exam/facts';
+import {PhoneLink} from '../worklist/columns';
+import {joined} from '../worklist/text';
+
+addTexts({
+  critical_waits: [
+    'EN ATTENTE : ni appel noté, ni accusé de réception',
+    'PENDING: no call recorded, not acknowledged',
+  ],
+  critical_told: ['Dit à {0} par {1}', 'Told to {0} by {1}'],
+  critical_acked: ['Accusé de réception : {0}', 'Acknowledged: {0}'],
+  critical_hospital: ['l’hôpital', 'the hospital'],
+});
+
+type Known = Pick<Exam, 'exam' | 'flags'> &
+  Partial<Pick<Exam, 'sealed' | 'critical' | 'critical_result' | 'callback_phone'>>;
+
+/** A node of an older release has only the flag. */
+function resultOf({critical_result, flags, critical = '', callback_phone = ''}: Known) {
+  if (critical_result || !flags.includes('critical')) return critical_result;
+  return {finding: critical, phone: callback_phone, settled: false, by: '', told: '', at: ''};
+}
+
+function statusText({settled, told, by, at}: CriticalResult) {
+  if (!settled) return tr('critical_waits');
+  const who = told ? tr('critical_told', told, by) : tr('critical_acked', by || tr('critical_hospital'));
+  return joined(who, dayAndTime(at));
+}
+
+/** @param props isNamed: false directly beside the patient's name */
+export function CriticalLine({exam, isNamed = true}: {exam: Known; isNamed?: boolean}) {
+  const result = resultOf(exam);
+  if (!result) return null;
+  return (
+    <div className="critical-line" data-region="critical-line" data-exam={exam.exam}>
+      <b className="bad">{criticalText(result.finding)}</b>
+      {isNamed && <b>{patientName(exam.sealed) || exam.exam}</b>}
+      <PhoneLink phone={result.phone} />
+      <span className={result.settled ? 'good' : 'warn'}>{statusText(result)}</span>
+    </div>
+  );
+}
