@@ -64,10 +64,10 @@ class Colleagues:
     def do(self, person: int, command: str, **fields: Any) -> None:
         self.ask(person, "commands/" + command, fields)
 
-    def do_if_offered(self, person: int, role: str, exam: str, command: str) -> None:
+    def do_if_offered(self, person: int, role: str, exam: str, command: str, **fields: Any) -> None:
         for action in self.ask(person, f"exams/{exam}?role={role}").get("actions", []):
             if action["command"] == command:
-                return self.do(person, command, exam=exam, **action.get("fixed", {}))
+                return self.do(person, command, exam=exam, **action.get("fixed", {}), **fields)
 
     def send(self, message: Message) -> str:
         """To the first centre that takes it. @return The exam."""
@@ -82,21 +82,27 @@ class Colleagues:
                 return taken[1]
         raise Trouble(f"no centre took message {message.control_id}: {answer!r}")
 
+    def phone_instructions(self, exam: str) -> None:
+        self.do_if_offered(REGULATOR, "regulator", exam, "record_call", to="appel simulé")
+
     def ask_hospital(self, exam: str, question: str) -> None:
         self.do(REGULATOR, "claim", exam=exam)
         self.do(REGULATOR, "ask_info", exam=exam, question=question)
+        self.phone_instructions(exam)
 
     def regulate(self, exam: str, story: Story | None) -> None:
         self.do(REGULATOR, "claim", exam=exam)
         detail = self.ask(REGULATOR, f"exams/{exam}?role=regulator")
         if choice := choose_protocol(detail, story, self.protocols):
             self.do(REGULATOR, "accept", exam=exam, relevance="pertinent", **choice)
+            self.phone_instructions(exam)  # such as a withdrawn injection
         else:
             reason = CONTRAINDICATED if detail["protocols"]["suggested"] else "Aucun protocole ne convient."
             self.do(REGULATOR, "refuse", exam=exam, reason=reason, called_back=True)
 
     def acquire(self, exam: str, hospital: str, modality: str) -> None:
-        self.do_if_offered(self.technologists[hospital], "technologist", exam, "ack_change")
+        for command in ("ack_change", "ack_instructions"):
+            self.do_if_offered(self.technologists[hospital], "technologist", exam, command)
         self.do(self.technologists[hospital], "acquisition_complete", exam=exam,
                 images=IMAGES.get(modality, 2))
 

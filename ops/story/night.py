@@ -35,7 +35,9 @@ from hospitals.stories import Stories, Story  # noqa: E402
 GUEST_HOSPITAL = generator.STAR
 REQUESTS_IN_STOCK, READINGS_IN_STOCK = 2, 3
 #: How long a step waits: on a guest's exam, in an automatic reader's hands, and when it is kept for a guest.
-GUEST_SECONDS, READING_SECONDS, RESERVED_SECONDS = 15, 240, 300
+#: A request that waits for five minutes would alert the duty head.
+GUEST_SECONDS, READING_SECONDS, RESERVED_SECONDS = 15, 240, 280
+CALL_SECONDS = 120  # until the regulator phones what a guest has sent to a hospital
 VITAL_SECONDS = 5  # until the regulator takes a guest's P0
 #: The hospital asks to cancel what the last of them reads, and the duty head decides.
 READERS = (102, 107, 108, 106)
@@ -113,6 +115,7 @@ class Night:
         self.rows: list[Row] = []
         self.since: dict[tuple[str, str], float] = {}  # by exam and state
         self.reserved: dict[str, str] = {}  # by the role that the exam is kept for
+        self.calls: dict[str, float] = {}  # when each exam was first seen to need one
         self.is_stocked = self.has_example_reader = False
 
     def play_round(self) -> None:
@@ -124,6 +127,7 @@ class Night:
                       for key in ((row["exam"], row["state"]) for row in self.rows)}
         for row in list(self.rows):
             attempt(partial(self.advance, row))
+        attempt(self.phone_hospitals)
         self.restock()
         waits_for_guest = any(row["exam"] == self.federation.guest_exam
                               for row in self.having("READY", "OFFERED"))
@@ -136,6 +140,23 @@ class Night:
         if has_decision and len(self.having("READY")) >= READINGS_IN_STOCK and not self.is_stocked:
             self.is_stocked = True
             print(STOCKED, flush=True)
+
+    def exams_with_task(self, name: str) -> list[str]:
+        return [row["exam"] for row in self.colleagues.ask(REGULATOR, "exams?of=tasks")["exams"]
+                if any(task["task"] == name for task in row["tasks"])]
+
+    def dismiss_duplicates(self) -> None:
+        """The evening's stroke was phoned in without a name, so it resembles other patients' exams."""
+        for exam in self.exams_with_task("phoned_before"):
+            self.colleagues.do(REGULATOR, "close_task", exam=exam, task="phoned_before",
+                               reason="un autre patient")
+
+    def phone_hospitals(self) -> None:
+        self.calls = {exam: self.calls.get(exam, time.monotonic())
+                      for exam in self.exams_with_task("call_technologist")}
+        for exam, since in self.calls.items():
+            if time.monotonic() - since >= CALL_SECONDS:
+                self.colleagues.phone_instructions(exam)
 
     def roster_example_reader(self) -> None:
         """Waits for their first login, or the duty head would be asked to take them off the roster."""
@@ -233,6 +254,7 @@ def main() -> None:
     night = Night(federation)
     for reader in STANDING_BY:
         attempt(partial(night.colleagues.do, reader, "set_reader", mode="away"))
+    attempt(night.dismiss_duplicates)
     while federation.is_alive("board-start"):
         attempt(night.play_round)
         time.sleep(2 if night.is_stocked else 0.2)
