@@ -157,10 +157,17 @@ bool delays_critical_result(const Exam& exam, TaskKind task) {
       exam.held_texts, [](const Report& text) { return !text.settled && !text.critical.empty(); });
 }
 
+/// A call that is left over from before the scan does not make a new instruction overdue.
+FedTime deadline_of(const Exam& exam, const Task& task, const Rules& rules) {
+  if (task.kind != TaskKind::call_technologist || !exam.ready_at) return task.due;
+  const auto first = std::ranges::find_if(exam.to_hospital, &Instruction::is_pending);
+  return first == exam.to_hospital.end() ? task.due : std::max(task.due, first->at + rules.task);
+}
+
 void add_task_waits(const Exam& exam, const Rules& rules, std::vector<Awaited>& all) {
   for (const Task& task : exam.tasks) {
-    all.push_back({wait_of(task.kind), task.since, task.due, room::task_owner(exam, task.kind),
-                   delays_critical_result(exam, task.kind)});
+    all.push_back({wait_of(task.kind), task.since, deadline_of(exam, task, rules),
+                   room::task_owner(exam, task.kind), delays_critical_result(exam, task.kind)});
   }
   // A cancellation drops the task, but the finding of a preliminary report still stands.
   constexpr TaskKind critical = TaskKind::critical_result;
@@ -283,7 +290,9 @@ Wait wait_for(const Exam& exam, const Awaited& awaited, const Rules& rules) {
     wait.pager_at = {};
   // An exam that has just become urgent does not page for the time that it waited as a routine one.
   const bool is_queued = awaited.kind == WaitKind::regulator || awaited.kind == WaitKind::reader;
-  if (wait.pager_at && !is_queued && !awaited.is_critical) {
+  const bool is_only_asked =
+      has(exam.flags, ExamFlag::urgency_lowered);  // a hospital can repeat that
+  if (wait.pager_at && !is_queued && !awaited.is_critical && !is_only_asked) {
     if (const FedTime changed = latest_event(exam, {EventKind::urgency_set}))
       wait.pager_at = std::max(wait.pager_at, changed + facts.step());
   }

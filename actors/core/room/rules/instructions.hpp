@@ -15,6 +15,8 @@ namespace vigie::room {
 void instruct(Context& ctx, Exam& exam, Instruction wanted);
 /// Call once the exam is on hold.
 void instruct_hold(Context& ctx, Exam& exam, const std::string& reason);
+/// Call before the service cancels the exam. A feed gets the notice of the ending instead.
+void instruct_cancellation(Context& ctx, Exam& exam, const std::string& reason);
 /// The newest of that kind; nullptr: there is none.
 const Instruction* find_instruction(const Exam& exam, InstructionKind kind);
 bool has_pending_instruction(const Exam& exam);

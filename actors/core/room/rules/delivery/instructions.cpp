@@ -10,6 +10,7 @@ namespace {
 
 /// A working feed acknowledges within this time, so a P0's revision costs it no call.
 constexpr Millis feed_answer_time = 5_s;
+constexpr Millis call_length_max = 10_min;
 
 bool is_enough(const Instruction& instruction, ReceivedVia via) {
   return instruction.is_pending() &&
@@ -82,7 +83,9 @@ bool is_obsolete(const Exam& exam, const Instruction& instruction) {
       return stage_of(exam) >= ExamState::protocolled;
     case InstructionKind::hold:
       return !is_open(exam);
-    case InstructionKind::resume:  // the hospital has gone on by itself
+    case InstructionKind::resume:
+      if (instruction.to == Role::requester && stage_of(exam) == ExamState::ready) return false;
+      // The exam has gone on without it.
       return stage_of(exam) >= ExamState::ready || exam.first_image_at > instruction.at;
     case InstructionKind::message:
       return instruction.to == Role::technologist && !is_open(exam) &&
@@ -105,14 +108,17 @@ bool end_lifted_hold(Context& ctx, Exam& exam) {
 }
 
 /// The caller has read out a hold that was lifted during the call.
-bool has_phoned_lifted_hold(const Exam& exam, const RecordCall& call) {
-  const bool is_gone =
-      call.through > before_first_instruction &&
-      std::ranges::count(exam.to_hospital, call.through, &Instruction::number) == 0;
+bool has_phoned_lifted_hold(const Attempt& ctx, const Exam& exam, const RecordCall& call) {
   const bool awaits_scan =
       exam.state == ExamState::protocolled || exam.state == ExamState::acquiring;
-  return is_gone && awaits_scan && has_event(exam, EventKind::exam_resumed) &&
-         !find_instruction(exam, InstructionKind::resume);
+  if (!awaits_scan || find_instruction(exam, InstructionKind::resume)) return false;
+  const auto is_kept = [&](const Instruction& one) { return was_shown(one, call.through); };
+  const bool lacks_one =
+      before_first_instruction + std::ranges::count_if(exam.to_hospital, is_kept) < call.through;
+  return lacks_one && std::ranges::any_of(exam.timeline, [&](const TimelineItem& item) {
+           return static_cast<EventKind>(item.event) == EventKind::exam_resumed &&
+                  ctx.state.scalars().at - item.at <= call_length_max;
+         });
 }
 
 }  // namespace
@@ -137,6 +143,13 @@ void instruct_hold(Context& ctx, Exam& exam, const std::string& reason) {
   instruct(ctx, exam,
            {InstructionKind::hold, stops_scan ? Role::technologist : Role::requester, reason,
             has_protocol});
+}
+
+void instruct_cancellation(Context& ctx, Exam& exam, const std::string& reason) {
+  const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
+  if (!hospital || !hospital->recipients.empty() || stage_of(exam) != ExamState::protocolled)
+    return;
+  instruct(ctx, exam, {InstructionKind::message, Role::technologist, "EXAMEN ANNULÉ : " + reason});
 }
 
 const Instruction* find_instruction(const Exam& exam, InstructionKind kind) {
@@ -235,14 +248,14 @@ Refusal check(const Attempt& ctx, const RecordCall& command) {
   if (is_uninvolved_reader(ctx, exam)) return refuse(Errc::not_holder);
   const bool is_needed = has_pending_instruction(exam) ||
                          has_task(exam, TaskKind::call_technologist) ||
-                         has_phoned_lifted_hold(exam, command);
+                         has_phoned_lifted_hold(ctx, exam, command);
   return is_needed ? Refusal{} : done_again(exam);
 }
 
 Answer on_record_call(Context& ctx, const RecordCall& command) {
   Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   receive_by_phone(ctx, exam, command.to, command.through);
-  if (has_phoned_lifted_hold(exam, command))
+  if (has_phoned_lifted_hold(ctx, exam, command))
     instruct(ctx, exam, {InstructionKind::resume, Role::technologist});
   const Instruction* revision = find_instruction(exam, InstructionKind::protocol);
   const bool has_newer_protocol = revision && revision->is_pending();

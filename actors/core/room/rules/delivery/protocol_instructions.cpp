@@ -46,26 +46,35 @@ bool has_negation(std::string_view text) {
   // These do not deny the injection.
   for (const std::string_view phrase :
        {" sans attendre ", " pas attendre ", " sans d lai ", " pas d allergie ", " pas de contre ",
-        " sans et ", " sans puis ", " sans avec ", " et sans ", " ou sans ", " without and ",
-        " and without "}) {
+        " sans et ", " sans puis ", " sans avec ", " avec et sans ", " avec ou sans ",
+        " without and ", " with and without "}) {
     if (const auto at = words.find(phrase); at != std::string::npos)
       words.replace(at, phrase.size(), " ");
   }
   return has_word_part(
       words, {" pas ", " sans ", " non", " aucun", " contre ", "viter ", " annul", " interdi",
-              " no ", " not ", " don t ", " without ", " wo ", " avoid "});
+              " no ", " not ", " don t ", " without ", " wo ", " avoid ", " stop"});
 }
 
-bool says_no_injection(std::string_view text) {
-  // A negation counts only in the clause that mentions the injection.
+/// A negation counts only in the clause that mentions the injection.
+bool has_clause_saying(std::string_view text, Injection wanted) {
   for (std::size_t start = 0; start < text.size();) {
-    const std::size_t end = std::min(text.find_first_of(",.;\n", start), text.size());
+    const std::size_t end = std::min(text.find_first_of(",.;+\n", start), text.size());
     const std::string_view clause = text.substr(start, end - start);
-    if (says_plain_scan(clause) || (mentions_injection(clause) && has_negation(clause)))
-      return true;
+    const bool denies = says_plain_scan(clause) || has_negation(clause);
+    if (mentions_injection(clause) && denies == (wanted == Injection::no)) return true;
     start = end + 1;
   }
   return false;
+}
+
+bool says_no_injection(std::string_view text) { return has_clause_saying(text, Injection::no); }
+
+bool orders_injection(const Request& order) {
+  if (order.modality == Modality::ct && has_word_part(order.procedure, {" angio"})) return true;
+  return has_clause_saying(order.procedure, Injection::yes) ||
+         has_word_part(order.procedure,
+                       {" avec inj", " avec iv ", " apr s inj", " apres inj", " with contrast"});
 }
 
 Injection injection_in(const Protocol* protocol) {
@@ -77,16 +86,11 @@ Injection injection_in(const Protocol* protocol) {
 
 /// A hospital that never sees this first protocol would inject, as it has ordered.
 bool withdraws_ordered_injection(const Exam& exam, const Protocol* protocol) {
-  const std::string& ordered = exam.request.procedure;
-
-  const bool is_angiogram =
-      exam.request.modality == Modality::ct && has_word_part(ordered, {" angio"});
-  const bool has_second_part =
-      has_word_part(ordered, {" puis ", " avec inj", " apr s inj", " apres inj", " with contrast"});
-  const bool is_ordered_plain = says_no_injection(ordered) && !is_angiogram && !has_second_part;
-  if (exam.request.images_complete || is_ordered_plain) return false;
-  if (injection_in(protocol) == Injection::no) return is_angiogram || mentions_injection(ordered);
-  return says_no_injection(exam.instructions);
+  if (exam.request.images_complete) return false;
+  const bool is_forbidden = says_no_injection(exam.instructions);
+  if (orders_injection(exam.request))
+    return is_forbidden || injection_in(protocol) == Injection::no;
+  return is_forbidden && !says_no_injection(exam.request.procedure);
 }
 
 bool may_withdraw_injection(const Exam& exam, const Protocol* protocol, const Protocol* before,
@@ -95,11 +99,11 @@ bool may_withdraw_injection(const Exam& exam, const Protocol* protocol, const Pr
   const Instruction* replaced = find_instruction(exam, InstructionKind::protocol);
   if (replaced && replaced->is_pending() && replaced->needs_person) return true;
   // The reader's request for more images may have added an injection.
-  if (awaits_more_images(exam))
-    return injection_in(protocol) != Injection::yes || says_no_injection(exam.instructions);
-  if (injection_in(before) == Injection::no && !mentions_injection(instructions_before))
-    return false;
-  if (protocol != before && injection_in(protocol) != Injection::yes) return true;
+  const bool is_extended = awaits_more_images(exam);
+  const bool was_plain =
+      injection_in(before) == Injection::no && !mentions_injection(instructions_before);
+  if (was_plain && !is_extended) return false;
+  if ((protocol != before || is_extended) && injection_in(protocol) != Injection::yes) return true;
   // Free text can withdraw it in any words.
   return exam.instructions != instructions_before &&
          (mentions_injection(exam.instructions) || mentions_injection(instructions_before));

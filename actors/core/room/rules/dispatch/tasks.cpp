@@ -41,6 +41,13 @@ Answer close_undelivered(Context& ctx, Exam& exam) {
   return answer;
 }
 
+/// A program of an earlier release records the call, and then closes the task.
+bool was_closed_by_call(const Attempt& ctx, TaskKind kind) {
+  return kind == TaskKind::critical_result && levels::settles_critical_by_call(ctx.level()) &&
+         !ctx.exam->critical.empty() && !has(ctx.exam->flags, ExamFlag::critical) &&
+         has_event(*ctx.exam, EventKind::result_told);
+}
+
 Answer close_new_report(Context& ctx, const Exam& exam) {
   Answer answer = done(exam);
   if (awaits_replacement(ctx, exam)) {
@@ -150,7 +157,9 @@ Refusal check(const Attempt& ctx, const CloseTask& command) {
   const bool is_known =
       levels::closes_every_task(ctx.level()) || command.task <= TaskKind::new_report;
   const auto task = find_task(ctx.exam->tasks, is_known ? command.task : TaskKind::none);
-  if (task == ctx.exam->tasks.end()) return refuse(Errc::wrong_state, Why::no_task);
+  if (task == ctx.exam->tasks.end())
+    return was_closed_by_call(ctx, command.task) ? done_again(*ctx.exam)
+                                                 : refuse(Errc::wrong_state, Why::no_task);
   if (!may_close(ctx.role, task_owner(*ctx.exam, task->kind))) return refuse(Errc::unauthorised);
   const bool is_stranger = ctx.role == Role::reader && ctx.exam->reader != ctx.by &&
                            std::ranges::count(ctx.exam->reports, ctx.by, &Report::author) == 0;
@@ -164,9 +173,7 @@ Refusal check(const Attempt& ctx, const CloseTask& command) {
 
 Answer on_close_task(Context& ctx, const CloseTask& command) {
   Exam& exam = ctx.state.edit_exam(ctx.exam->id);
-  const bool is_told =
-      command.task == TaskKind::critical_result && levels::settles_critical_by_call(ctx.level());
-  note(ctx, exam, is_told ? EventKind::result_told : EventKind::task_closed, command.reason);
+  note(ctx, exam, EventKind::task_closed, command.reason);
   if (command.task == TaskKind::study_identity || command.task == TaskKind::study_offered) {
     reject_candidates(ctx, exam, command.task);
   }

@@ -5,6 +5,7 @@
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/filing.hpp"
 #include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/late_text.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/notices.hpp"
@@ -583,6 +584,7 @@ Answer on_cancel(Context& ctx, const Cancel& command) {
   const bool steers = ctx.role == Role::regulator || ctx.role == Role::duty_head;
   if (!steers && levels::delivers_ending_notice(ctx.level())) exam.cancel_asked_at = ctx.at;
   if (!steers) stop_phoned_exams(ctx, exam);
+  if (steers) instruct_cancellation(ctx, exam, reason);
   cancel_exam(ctx, exam, reason);
   return done(exam);
 }

@@ -50,6 +50,18 @@ void drop_held_copies(Exam& exam, const Report& sent) {
   std::erase_if(exam.held_texts, is_copy);
 }
 
+void await_critical_ack(Context& ctx, Exam& exam) {
+  set_flag(exam, ExamFlag::critical, true);
+  open_task(ctx, exam, TaskKind::critical_result, ctx.rules().critical_ack);
+}
+
+/// The doctor is acting on what they heard, and may never open the version that the feed files.
+bool retracts_phoned_finding(const Context& ctx, const Exam& exam, const Report& version) {
+  if (!levels::settles_critical_by_call(ctx.level())) return false;
+  const bool removes_mark = version.kind >= ReportKind::correction && version.critical.empty();
+  return removes_mark && !critical_mark(exam).empty() && has_event(exam, EventKind::result_told);
+}
+
 }  // namespace
 
 /// The hospital may be acting on a text that is corrected or withdrawn, so those cannot wait.
@@ -84,8 +96,7 @@ bool is_withdrawn(const Exam& exam) {
 void raise_critical(Context& ctx, Exam& exam, const Report& report) {
   if (report.critical.empty()) return;
   exam.critical = report.critical;
-  set_flag(exam, ExamFlag::critical, true);
-  open_task(ctx, exam, TaskKind::critical_result, ctx.rules().critical_ack);
+  await_critical_ack(ctx, exam);
 }
 
 Answer keep_late(Context& ctx, Exam& exam, Report report) {
@@ -163,6 +174,7 @@ void validate(Context& ctx, Exam& exam, Report report) {
 void add_version(Context& ctx, Exam& exam, Report report) {
   take_back(ctx, exam);
   const ReportKind kind = report.kind;
+  const bool retracts = retracts_phoned_finding(ctx, exam, report);
   drop_held_copies(exam, report);
   const ReportVersion version = report.version = next_version(exam);
   const SessionId previous_author = responsible_reader(ctx.state, exam);
@@ -172,6 +184,7 @@ void add_version(Context& ctx, Exam& exam, Report report) {
   Event& event = record(ctx, exam, EventKind::report_revised, std::string(name_of(kind)));
   if (levels::notifies_author(ctx.level())) event.session = previous_author;
   raise_critical(ctx, exam, exam.reports.back());
+  if (retracts) await_critical_ack(ctx, exam);
   if (kind == ReportKind::withdrawal) {
     open_task(ctx, exam, TaskKind::new_report, ctx.rules().task);
   } else {

@@ -130,8 +130,9 @@ TEST(Instructions, AFirstProtocolIsPhonedOnlyIfItWithdrawsTheOrderedInjection) {
     return one.needs_call(10_min);
   };
   EXPECT_TRUE(needs_call("^TDM abdomen avec injection", "NEURO v1", ""));
-  for (const char* ordered : {"^TDM sans et après injection", "^TDM sans/avec IV",
-                              "^TDM sans injection + angio TSA", "^CT with and without contrast"})
+  for (const char* ordered :
+       {"^TDM sans et après injection", "^TDM sans/avec IV", "^crâne sans IV + TAP injecté",
+        "^TDM sans injection + angio TSA", "^CT with and without contrast"})
     EXPECT_TRUE(needs_call(ordered, "NEURO v1", "")) << ordered;
   EXPECT_FALSE(needs_call("^TDM", "TDM v1", "Injecter sans attendre la créatinine"));
   EXPECT_TRUE(needs_call("^TDM abdomen", "TDM v1", "Ne pas injecter"));
@@ -140,6 +141,7 @@ TEST(Instructions, AFirstProtocolIsPhonedOnlyIfItWithdrawsTheOrderedInjection) {
                           "Injection portale, pas de temps tardif"));
   EXPECT_FALSE(needs_call("^TDM crâne sans injection", "NEURO v1", "Ne pas injecter"));
   EXPECT_FALSE(needs_call("^TDM crâne", "NEURO v1", ""));
+  EXPECT_TRUE(needs_call("^TDM abdomen", "NEURO v1", "Basse dose et sans injection"));
 }
 
 TEST(Instructions, ShareOneCallWhichCoversOnlyWhatTheCallerWasShown) {
@@ -171,6 +173,7 @@ TEST(Instructions, TheEndOfAHoldIsPhonedOnlyIfTheHoldWas) {
 TEST(Instructions, AHoldThatIsLiftedDuringItsCallNeedsAnother) {
   InstructedExam one;
   one.night.regulator().say(Hold{one.exam, "hCG"});
+  one.issue(InstructionKind::message);
   const std::uint32_t shown = one.night.exam(one.exam).to_hospital.back().number;
   one.night.regulator().say(Resume{one.exam});
   one.night.head().say(RecordCall{one.exam, "manipulateur", shown});
@@ -247,6 +250,30 @@ TEST(Instructions, ARecordedCallSettlesACriticalResultFromLevel12On) {
     anne.say(Sign{one.exam, one.night.exam(one.exam).epoch, {1}, "hématome", "HSD"});
     anne.say(TellResult{one.exam, "urgentiste", "hématome"});
     EXPECT_EQ(one.night.exam(one.exam).tasks.empty(), level == Level{12});
+    EXPECT_EQ(one.night.regulator().say(CloseTask{one.exam, TaskKind::critical_result, "dit"}).code,
+              Errc::ok);
+  }
+}
+
+TEST(Instructions, APhonedCriticalFindingThatIsRetractedIsPhonedAgain) {
+  InstructedExam one;
+  Actor& anne = one.reader();
+  anne.say(Sign{one.exam, one.night.exam(one.exam).epoch, {1}, "hématome", "HSD"});
+  anne.say(TellResult{one.exam, "urgentiste", "hématome"});
+  anne.say(ReviseReport{one.exam, {2}, ReportKind::addendum, "sinusite"});
+  EXPECT_FALSE(has_task(one.night.exam(one.exam), TaskKind::critical_result));
+  EXPECT_EQ(anne.say(ReviseReport{one.exam, {3}, ReportKind::withdrawal, "artefact"}).code,
+            Errc::ok);
+  EXPECT_TRUE(has_task(one.night.exam(one.exam), TaskKind::critical_result));
+}
+
+TEST(Instructions, TheServicesCancellationIsPhonedToAHospitalWithoutAFeed) {
+  for (const EstablishmentId hospital : {timone, polyclinique}) {
+    InstructedExam one;
+    one.exam =
+        one.night.accepted(one.night.submit(marseille, one.night.request(hospital, "B"), "M").exam);
+    one.night.regulator().cancel(one.exam);
+    EXPECT_EQ(one.needs_call(3_min), hospital == polyclinique);
   }
 }
 
