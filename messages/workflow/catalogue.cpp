@@ -20,7 +20,7 @@ constexpr Label label_rows[] = {
     {Group::state, "PRELIMINARY", "en lecture, avec un compte rendu préliminaire",
      "being read, with a preliminary report"},
     {Group::state, "VALIDATED", "signé", "signed"},
-    {Group::state, "DELIVERED", "signé et remis", "signed and delivered"},
+    {Group::state, "DELIVERED", "signé, disponible", "signed, available"},
     {Group::state, "CLOSED", "clos", "closed"},
     {Group::state, "REFUSED", "refusé", "refused"},
     {Group::state, "CANCELLED", "annulé", "cancelled"},

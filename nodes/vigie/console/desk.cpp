@@ -388,6 +388,10 @@ void Console::remind_of_critical(const std::string& exam, Role role) const {
 void Console::execute(client::Session& session, Result<Command> typed,
                       std::function<void(bool)> then) {
   if (const auto* call = command_as<RecordCall>(typed)) return record_call(session, *call, then);
+  // Closing this task would also cover an instruction that the user has not seen.
+  const auto* closing = command_as<CloseTask>(typed);
+  if (closing && closing->task == TaskKind::call_technologist && is_interactive())
+    return record_call(session, {closing->exam, closing->reason}, then);
   if (const auto* call = command_as<TellResult>(typed)) return tell_result(session, *call, then);
   const auto* revision = typed ? std::get_if<ReviseReport>(&*typed) : nullptr;
   if (typed && revision && typing_) {

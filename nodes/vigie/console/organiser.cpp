@@ -393,7 +393,8 @@ class Organiser : public Console {
     const std::string phone = phone_to_call(place_, row.establishment);
     // The desk of a site lead has no word for them.
     const Role hearer = plan_.role == Role::site_lead ? Role::site_lead : Role::duty_head;
-    for (const auto& task : tasks_of(row)) text += " | " + task_text(task, exam, phone, hearer);
+    for (const auto& task : tasks_of(row))
+      text += " | " + task_text(task, exam, phone, hearer) + call_context(row, task);
     emit("exam", replies::to_json(row), text);
     if (row.has(TaskKind::call_technologist)) note_printed(row);
     note_result(row);

@@ -217,7 +217,7 @@ void RegulatorConsole::list_tasks() {
         if (!may_close(Role::regulator, task.owner)) continue;
         any = true;
         emit("task", json_with(task, "exam", row.exam),
-             row.exam + " : " + task_text(task, row.exam, phone, role_));
+             row.exam + " : " + task_text(task, row.exam, phone, role_) + call_context(row, task));
         if (task.task == TaskKind::review_change) print_new_texts(row.id);
         if (task.task == TaskKind::call_technologist) note_printed(row);
         note_result(row);

@@ -190,6 +190,16 @@ std::string task_text(const replies::TaskRow& task, const std::string& exam,
                      may_close(hearer, task.owner) ? " ; " + task_typed(name, exam, hearer) : "");
 }
 
+std::string call_context(const replies::ExamRow& exam, const replies::TaskRow& task) {
+  const auto stops_scan = [](const replies::CallItem& item) {
+    return item.needs_person && item.to == Role::technologist;
+  };
+  if (std::ranges::none_of(task.say, stops_scan)) return {};
+  if (exam.state == ExamState::cancelled) return " ; l'examen a été ANNULÉ depuis";
+  const bool is_scanned = exam.state >= ExamState::ready && exam.state != ExamState::held;
+  return is_scanned ? " ; l'examen est DÉJÀ RÉALISÉ : demandez ce qui a été injecté" : "";
+}
+
 std::string report_said(std::string_view kind) {
   const bool is_noun = kind.ends_with("addendum") || kind.ends_with("correction");
   return (is_noun ? "" : "compte rendu ") + in_french(Group::report, kind);

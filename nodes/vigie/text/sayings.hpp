@@ -41,6 +41,8 @@ std::string task_typed(std::string_view name, const std::string& exam, Role hear
 /// @param hearer What is typed is told to who may type it.
 std::string task_text(const replies::TaskRow& task, const std::string& exam,
                       const std::string& phone = {}, Role hearer = Role::duty_head);
+/// To append to it: what has become of the scan that the call was to stop or change.
+std::string call_context(const replies::ExamRow& exam, const replies::TaskRow& task);
 
 /// Of a kind of report, on its own: "compte rendu final", but "rectification".
 std::string report_said(std::string_view kind);

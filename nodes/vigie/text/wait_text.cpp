@@ -141,10 +141,11 @@ std::string due_wait_text(const replies::ExamRow& exam, const replies::WaitRow& 
   const replies::TaskRow* task = task_of_wait(exam, wait);
   const char* heading = task && wait.stage == WaitStage::owner ? "à faire" : "EN RETARD";
   if (wait.stage == WaitStage::pager) heading = "EN RETARD, SEUIL D'ASTREINTE";
-  std::vector<std::string> parts = {fmt::format(
-      "{} : {} {}, {}, depuis {} : {}", heading, exam.exam, name_of(exam.urgency),
-      exam.establishment, seconds_text(wait.since),
-      task ? task_text(*task, exam.exam, exam.phone, role) : presentation::wait_label(wait.wait))};
+  std::vector<std::string> parts = {
+      fmt::format("{} : {} {}, {}, depuis {} : {}", heading, exam.exam, name_of(exam.urgency),
+                  exam.establishment, seconds_text(wait.since),
+                  task ? task_text(*task, exam.exam, exam.phone, role) + call_context(exam, *task)
+                       : presentation::wait_label(wait.wait))};
   if (!task) parts.push_back(contact_text(exam, wait, role));
   if (!task) parts.push_back(remedies_text(exam, wait, role));
   if (wait.wait == "reader") parts.push_back("pourquoi " + exam.exam);

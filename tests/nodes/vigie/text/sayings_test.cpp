@@ -87,7 +87,7 @@ TEST(Sayings, AnExamWhoseReportWasWithdrawnIsNotSigned) {
   exam.tasks = {sample_task(TaskKind::new_report)};
   EXPECT_EQ(state_text(exam), "COMPTE RENDU RETIRÉ, à refaire");
   exam.tasks.clear();
-  EXPECT_EQ(state_text(exam), "signé et remis");
+  EXPECT_EQ(state_text(exam), "signé, disponible");
   exam.state = ExamState::cancelled;
   exam.given_to = "Dr Blanc";
   EXPECT_EQ(state_text(exam), "DONNÉ AU SERVICE DE JOUR (Dr Blanc)");
