@@ -211,7 +211,7 @@ class Federation:
         folder = Path(self.folder)
         for data in [*folder.glob("*/data"), *folder.glob("*/data.local/room")]:
             ran = subprocess.run([self.program("vigie"), "journal", "replay", data], capture_output=True,
-                                 text=True, check=False)
+                                 text=True, check=False, timeout=1800)
             if ran.returncode not in self.accepted_replay_codes:
                 raise Trouble(f"the replay of {data} exited with {ran.returncode}: {ran.stdout}{ran.stderr}")
 
