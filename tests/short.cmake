@@ -20,7 +20,7 @@ vigie_leave_to_ci(storage/faults Faults.*NeverAcknowledged* Faults.AFlippedBit* 
 
 # Of these, ops/test runs only the named cases.
 vigie_short_test(actors/host/sim "--gtest_filter=CrashMatrixFloor.*")
-vigie_short_test(sim/test "--gtest_filter=ThinNetwork.*:Topology.*:*.ACutOffCentre*")
+vigie_short_test(sim/test "--gtest_filter=ThinNetwork.*:Topology.*:*.ACutOffCentre*:StoppedPeople.AFew*")
 vigie_short_test(ops/alerts -k rules_and_samples_load -k an_urgent_report_pages -k each_says_whom)
 
 # These run at a smaller size (SAMPLES in ops/check.d/suite).

@@ -48,7 +48,7 @@ class CommandGenerator {
       case N::provide_info: return ProvideInfo{ref, "60 umol/l"};
       case N::accept: return Accept{id, "R1", protocol(), pick<Urgency>(0, 3), {}, {}, {}, revision()};
       case N::refuse: return Refuse{id, why, true};
-      case N::revise_protocol: return ReviseProtocol{id, protocol(), why, {}, revision()};
+      case N::revise_protocol: return ReviseProtocol{id, protocol(), why, coin() ? "" : no_injection_text, revision()};
       case N::ack_protocol: return AckProtocol{ref, exam_.protocol_version};
       case N::ack_change: return AckChange{ref, order.modality, order.side, order.procedure, revision()};
       case N::acquisition_started: return AcquisitionStarted{ref};
@@ -85,9 +85,12 @@ class CommandGenerator {
       case N::settle_study: return SettleStudy{id, {}, "1.2.3", pick<StudyAction>(1, 3), why};
       case N::reopen: return Reopen{id, why};
       case N::resend_report: return ResendReport{id, {}, why};
-      case N::post_message: return PostMessage{id, {chance_.draw() | 1}, Role::regulator, "call me"};
+      case N::post_message: return PostMessage{id, {chance_.draw() | 1}, addressees()[chance_.below(5)], "call me"};
       case N::read_messages: return ReadMessages{id};
       case N::read_here: return ReadHere{id, why};
+      case N::ack_instructions: return AckInstructions{ref, instruction(), coin()};
+      case N::record_call: return RecordCall{id, "scanner", instruction()};
+      case N::defer_wait: return DeferWait{id, wait_name(), pick<std::uint32_t>(0, 40), why};
       default: return std::nullopt;
     }
     // clang-format on
@@ -143,6 +146,13 @@ class CommandGenerator {
   std::uint32_t revision() {
     const std::uint32_t current = exam_.stops.revision();
     return chance_.percent(70) ? current : pick<std::uint32_t>(0, current);
+  }
+  std::uint32_t instruction() {
+    return pick<std::uint32_t>(0, before_first_instruction + exam_.instructions_issued);
+  }
+  std::string wait_name() {
+    static constexpr const char* steps[] = {"regulator", "scan", "hold", "reader", "report"};
+    return coin() ? std::string(name_of(task())) : chance_.one_of(steps);
   }
   TaskKind task() {
     if (exam_.tasks.empty()) return pick<TaskKind>(1, task_kind_count - 1);

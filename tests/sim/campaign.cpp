@@ -42,7 +42,9 @@ void keep_progress(const Campaign& c, const Options& o, const Outcome& r) {
                static_cast<double>(r.simulated) / (60 * minute),
                static_cast<unsigned long long>(r.fault_count()),
                static_cast<unsigned long long>(r.operations));
-  for (std::size_t i = 0; i < fault_kinds; ++i) {
+  for (const auto& [name, count] : r.coverage)
+    std::fprintf(file, " %s=%llu", name.c_str(), static_cast<unsigned long long>(count));
+  for (std::size_t i = 0; i < fault_kinds && !o.people_stop; ++i) {
     std::fprintf(file, " %s=%llu", std::string(fault_names[i]).c_str(),
                  static_cast<unsigned long long>(r.faults[i]));
   }

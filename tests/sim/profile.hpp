@@ -62,6 +62,8 @@ struct Options {
   LocalRoom local_room = LocalRoom::never;  ///< in a random run, run() sets it from the seed
   bool leader_kills_only = false;  ///< failover campaign: kill -9 of the leader, nothing else
   std::string directed;            ///< name of a directed run; empty: random faults
+  bool people_stop = false;        ///< the liveness mode (stopped_people.hpp)
+  std::string hidden_wait;         ///< in that mode, as if the table of waits lacked this row
 };
 
 /// Three of four seeds work alone often.

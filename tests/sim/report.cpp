@@ -78,6 +78,10 @@ std::set<std::uint32_t> numbers_of(const std::string& text) {
 }
 
 std::string replay_command(const Options& o) {
+  if (o.people_stop) {
+    return "vigie-sim --liveness --seed " + std::to_string(o.seed) +
+           (o.hidden_wait.empty() ? "" : " --hide-wait " + o.hidden_wait);
+  }
   char hours[32];
   std::snprintf(hours, sizeof hours, "%.9g", static_cast<double>(o.faults_for) / (60 * minute));
   std::string command = "vigie-sim --seed " + std::to_string(o.seed) + " --profile " +
@@ -90,6 +94,11 @@ std::string replay_command(const Options& o) {
 }
 
 void print_run(const Options& o, const Outcome& r) {
+  if (o.people_stop) {
+    std::printf("seed=%llu violations=%zu %s\n", Number{r.seed}, r.violations.size(),
+                r.measured.c_str());
+    return void(std::fflush(stdout));
+  }
   if (!o.directed.empty()) {
     std::printf("directed=%s seed=%llu profile=%s sites=%d violations=%zu %s\n", o.directed.c_str(),
                 Number{r.seed}, std::string(o.profile.name).c_str(), o.sites, r.violations.size(),
@@ -142,6 +151,7 @@ void Totals::add(const Outcome& r) {
   simulated_ += r.simulated;
   wall_ += r.wall_seconds;
   floors_.add(r);
+  for (const auto& [name, count] : r.coverage) coverage_[name] += count;
   gaps_.insert(gaps_.end(), r.gaps.begin(), r.gaps.end());
 }
 
@@ -149,6 +159,11 @@ void Totals::print() const {
   std::printf("runs=%llu with_violations=%llu simulated=%.2fh wall=%.1fs factor=%.0f\n",
               Number{runs_}, Number{failed_}, seconds_of(simulated_) / 3600, wall_,
               wall_ > 0 ? seconds_of(simulated_) / wall_ : 0.0);
+  if (!coverage_.empty()) {
+    std::string line = "coverage:";
+    for (const auto& [name, count] : coverage_) line += " " + name + "=" + std::to_string(count);
+    return void(std::puts(line.c_str()));
+  }
   std::printf("operations=%llu per_simulated_second=%.2f judged=%llu reads=%llu events=%llu\n",
               Number{operations_},
               static_cast<double>(operations_) / std::max(1.0, seconds_of(simulated_)),

@@ -32,6 +32,7 @@ class Totals {
   Time simulated_ = 0;
   double wall_ = 0;
   Floors floors_;
+  std::map<std::string, std::uint64_t> coverage_;
   std::vector<Time> gaps_;
 };
 

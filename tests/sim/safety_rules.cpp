@@ -75,6 +75,7 @@ void SafetyRules::replay(Replay& copy, const actors::Host& host) {
 Answer SafetyRules::apply(room::Room& room, FedTime at, const Proposal& proposal,
                           room::Effects& effects) {
   const Level before = room.level();
+  const BeforeCommand previous = before_command(room.state(), proposal);
   Answer answer = room.apply(next(room.applied()), at, proposal, effects);
   const room::State& state = room.state();
   std::set<ExamId> parents;
@@ -93,7 +94,10 @@ Answer SafetyRules::apply(room::Room& room, FedTime at, const Proposal& proposal
   }
   if (room.level() != before || room.applied().value % entries_per_full_check == 0)
     check_all(state);
-  ledger_.check({state, proposal.command, answer, effects}, std::move(parents));
+  const LedgerRules::Entry entry{state, proposal.command, answer, effects};
+  ledger_.check(entry, std::move(parents));
+  check_instruction_is_recorded(entry, previous);
+  check_receipts(entry, previous);
   note_if_held(state, proposal);
   count_refusal(state, answer);
   return answer;
@@ -112,9 +116,11 @@ void SafetyRules::check_family(const room::State& state, const Exam& parent) {
     if (decides_report(*child)) check_versions(state, *child);
     if (child->purpose == Purpose::supervision) follow_review(state, *child, parent);
     check_urgency(state, *child, parent);
+    check_call_task(state, *child);
   }
   check_versions(state, parent);
   check_withdrawal(state, parent);
+  check_call_task(state, parent);
 }
 
 void SafetyRules::follow_review(const room::State& state, const Exam& review, const Exam& parent) {

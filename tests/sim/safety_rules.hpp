@@ -1,11 +1,12 @@
-// The safety rules of level 11, in the shared room and in local rooms. They read the exams' records
-// and call none of the room's predicates.
+// The safety rules of levels 11 and 12, in the shared room and in local rooms. They read the exams'
+// records and call none of the room's predicates.
 //
 //   I24   a supervised reader's text becomes a version, other than a withdrawal, only after an
 //         autonomous reader has signed a review that showed it, or has adopted it
 //   I25   an exam whose report was withdrawn has a new report, an open replacement reading or the
 //         task new_report, and is archived only with a new report
 //   I26   a reading that blocks its parent is at least as urgent as the parent
+//   I30   an instruction to a hospital is recorded, and is received or has its call task in time
 #pragma once
 
 #include <array>
@@ -34,7 +35,9 @@ namespace vigie::sim {
   VIGIE_SIM_EACH_KIND(X, received) VIGIE_SIM_EACH_KIND(X, failed_over)                         \
   VIGIE_SIM_EACH_KIND(X, refused) VIGIE_SIM_EACH_KIND(X, overdue) X(message_superseded)        \
   X(retries_ended_by_person) X(filed_after_merge) X(filed_after_move)                          \
-  X(withdrawn_from_former_chart) X(patient_changed_after_closing)
+  X(withdrawn_from_former_chart) X(patient_changed_after_closing)                              \
+  X(instruction_filed) X(instruction_opened) X(instruction_acknowledged) X(instruction_phoned) \
+  X(instruction_overdue) X(injection_withdrawn) X(local_instruction)
 // clang-format on
 
 /// The situations in which these rules and LedgerRules can fail, for the floors.
@@ -48,6 +51,9 @@ inline constexpr std::string_view safety_case_names[] = {
     VIGIE_SIM_SAFETY_CASES(X)
 #undef X
 };
+
+/// The words with which a simulated regulator withdraws an injection.
+inline constexpr const char* no_injection_text = "Ne pas injecter";
 
 /// A simulated reader has the same status for every exam.
 bool is_supervised_reader(const Directory& directory, PersonId person);
@@ -83,6 +89,22 @@ class SafetyRules {
     TimelineItem taken;  ///< a review's last assignment
     Texts shown;         ///< the texts that waited in its parent then
   };
+
+  /// A command's sender and exam before it is applied.
+  struct BeforeCommand {
+    Role role = Role::node;
+    ExamId exam;  ///< 0: it names none, or the level has no instructions
+    ExamState state = ExamState::none;
+    FedTime state_since;
+    std::string protocol_text;
+    std::vector<Instruction> instructions;
+  };
+
+  // instruction_rules.cpp
+  static BeforeCommand before_command(const room::State& state, const Proposal& proposal);
+  void check_instruction_is_recorded(const LedgerRules::Entry& entry, const BeforeCommand& before);
+  void check_receipts(const LedgerRules::Entry& entry, const BeforeCommand& before);
+  void check_call_task(const room::State& state, const Exam& exam);
 
   void replay(Replay& copy, const actors::Host& host);
   void check_family(const room::State& state, const Exam& parent);

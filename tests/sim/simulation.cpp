@@ -6,6 +6,7 @@
 #include "tests/sim/directed.hpp"
 #include "tests/sim/liveness.hpp"
 #include "tests/sim/local_users.hpp"
+#include "tests/sim/stopped_people.hpp"
 #include "tests/sim/town.hpp"
 #include "tests/verify/linear/linear.hpp"
 
@@ -155,6 +156,7 @@ Outcome Simulation::run() {
 }
 
 Outcome run_untimed(const Options& options) {
+  if (options.people_stop) return run_with_stopped_people(options);
   for (const DirectedRun& directed : directed_runs()) {
     if (directed.name == options.directed) return directed.run(options);
   }

@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -40,7 +41,8 @@ struct Outcome {
   std::uint64_t installs = 0;       ///< snapshots taken over from a leader
   std::uint64_t blanks = 0;         ///< erased records in the archives at the end
   std::vector<Time> gaps;
-  std::string measured;  ///< by a directed run: "key=value ..."
+  std::string measured;                           ///< by a directed run: "key=value ..."
+  std::map<std::string, std::uint64_t> coverage;  ///< of the liveness mode
 
   std::uint64_t fault_count() const;
   std::uint64_t local_count(LocalCase what) const { return local[static_cast<std::size_t>(what)]; }

@@ -13,6 +13,7 @@ using S = ExamState;
 
 constexpr Urgency classes[] = {Urgency::p0, Urgency::p1, Urgency::p2, Urgency::p3};
 
+bool is_at_scanner(const Row& r) { return r.state == S::protocolled || r.state == S::acquiring; }
 bool is_read(const Row& row) { return row.state == S::reading || row.state == S::preliminary; }
 bool is_signed(const Row& row) { return row.state == S::validated || row.state == S::delivered; }
 bool is_open(const Row& row) { return row.state != S::none && !is_signed(row); }
@@ -57,6 +58,7 @@ class Staff final : public Person {
   void act() {
     if (town_.is_erratic && role_ != Role::site_lead && chance_.percent(20))
       return send_any_command(town_, chance_, caller_, house_);
+    if (chance_.percent(25)) attend_to_calls(town_, chance_, caller_, house_);
     switch (role_) {
       case Role::regulator:
         return regulate();
@@ -151,8 +153,9 @@ class Staff final : public Person {
     if (roll >= 92) {
       hand_over(chance_.percent(80));
     } else if (roll < 12) {
-      const ExamId exam = any([](const Row& row) { return row.state == S::protocolled; });
-      if (exam) caller_.send(ReviseProtocol{exam, "TDM v1", "contrast"});
+      const char* const text = roll < 4 ? no_injection_text : "";
+      const ExamId exam = any(is_at_scanner);
+      if (exam) caller_.send(ReviseProtocol{exam, "TDM v1", "contrast", text});
     } else if (roll < 20) {
       hold(any([](const Row& row) { return is_open(row) && row.state < S::reading; }));
     } else if (roll < 28) {

@@ -108,6 +108,8 @@ std::unique_ptr<Person> make_change_assistant(Town& town);
 std::unique_ptr<Person> make_erratic_user(Town& town, Role role, std::uint32_t number, SiteId home);
 /// @param hospital Whose exam it is about; 0: any.
 void send_any_command(Town& town, Chance& chance, Caller& caller, EstablishmentId hospital = {});
+/// A hospital's user opens or acknowledges instructions; the service phones them, or defers a task.
+void attend_to_calls(Town& town, Chance& chance, Caller& caller, EstablishmentId hospital);
 std::unique_ptr<Person> make_auditor(Town& town);
 std::unique_ptr<Person> make_board(Town& town, PrivacyRules& rules, std::uint32_t number,
                                    SiteId home);

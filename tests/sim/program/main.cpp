@@ -35,6 +35,13 @@ int main(int count, char** words) {
   app.add_option("--twice", c.twice_percent, "percentage of seeds run twice to check determinism")
       ->capture_default_str();
   app.add_option("--progress", c.progress, "append a line to this file for each finished run");
+  CLI::Option* liveness =
+      app.add_flag("--liveness", c.options.people_stop,
+                   "instead of faults, people stop for good: every exam must advance or escalate")
+          ->excludes("--directed", "--minimize", "--faults", "--leader-kills", "--without");
+  app.add_option("--hide-wait", c.options.hidden_wait,
+                 "hide this wait from the liveness checker, which must then find a violation")
+      ->needs(liveness);
   const vigie::night::NightCommand night(app);
   try {
     app.parse(count, words);
