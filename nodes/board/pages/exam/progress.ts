@@ -10,7 +10,6 @@ import type {Tone} from '../design/layout';
 addTexts({
   deadline_left: ['À signer dans', 'Due in'],
   deadline_over: ['En retard de', 'Overdue by'],
-  exam_available: ['signé, disponible', 'signed, available'],
   exam_unopened: ['signé, pas encore ouvert par l’hôpital', 'signed, not yet opened by the hospital'],
   exam_no_images: ['Passé aux radiologues, AUCUNE IMAGE REÇUE', 'With the radiologists, NO IMAGES RECEIVED'],
   ago_minutes: ['il y a {0} min', '{0} min ago'],
@@ -42,9 +41,8 @@ export const progressText = (exam: Known) =>
   tr(lacksImages(exam) ? 'exam_no_images' : 'progress_' + exam.state);
 
 /** The exam of a hospital without a feed is DELIVERED before anybody there has seen its report. */
-export function stateLabel({state, unopened, deliveries}: Known) {
-  if (state !== 'DELIVERED') return tr('state_' + state);
-  return tr(unopened ? 'exam_unopened' : deliveries?.length ? 'state_DELIVERED' : 'exam_available');
+export function stateLabel({state, unopened}: Known) {
+  return tr(state === 'DELIVERED' && unopened ? 'exam_unopened' : 'state_' + state);
 }
 
 interface TimelineRow extends TimelineItem {
