@@ -9,7 +9,7 @@
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/levels.hpp"
 #include "actors/core/room/visibility.hpp"
-#include "actors/core/views/waits_view.hpp"
+#include "actors/core/views/waits.hpp"
 #include "actors/host/clients/auditing.hpp"
 #include "messages/types/base/holds.hpp"
 #include "messages/types/protocol/batch.hpp"
@@ -215,11 +215,10 @@ Result<void> Serving::check_privacy(const Key& key, const ClientRequest& request
   if (reference && !reference->empty() && !room::states_reference(*reference)) {
     return error_of(Errc::bad_value, Why::reason_unclear);
   }
-  if (const auto* deferral = std::get_if<DeferWait>(&command)) {
-    const room::Session* sender = room_.state().sessions().find(request.session);
-    const bool is_repeated = sender && request.request <= sender->last_request;
-    if (!is_repeated) return views::check_wait_exists(room_.state(), *deferral);
-  }
+  // This must not depend on the room: an earlier attempt of the request may still commit.
+  const auto* deferral = std::get_if<DeferWait>(&command);
+  if (deferral && !views::is_wait_name(deferral->wait))
+    return error_of(Errc::not_found, Why::no_such_wait, {deferral->wait});
   if (room::levels::confines_to_hospital(room_.level())) return {};
   // This node may not have applied the session's attach yet.
   Accessor who{key.person, key.id, reference ? Role::auditor : Role::assistant};

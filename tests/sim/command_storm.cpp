@@ -7,7 +7,7 @@
 #include "actors/core/room/invariants.hpp"
 #include "actors/core/room/rules/local_room.hpp"
 #include "actors/core/room/state/canonical.hpp"
-#include "actors/core/views/waits_view.hpp"
+#include "actors/core/views/waits.hpp"
 #include "tests/sim/any_command.hpp"
 #include "tests/sim/town.hpp"
 
@@ -300,9 +300,11 @@ const room::Session* CommandStorm::session(const Place& place, std::uint32_t per
 Answer CommandStorm::send(Place& place, std::uint32_t person, Command command) {
   const room::Session* sender = session(place, person);
   if (!sender || has_stopped(person)) return refuse(Error{Errc::no_session, {}});
-  if (const auto* deferral = std::get_if<DeferWait>(&command)) {  // as the entry node does
-    const auto exists = views::check_wait_exists(place.room.state(), *deferral);
-    if (!exists) return refuse(exists.error());
+  if (const auto* deferral = std::get_if<DeferWait>(&command)) {  // a screen offers only these
+    const Exam* exam = place.room.state().exams().find(deferral->exam);
+    if (exam && std::ranges::count(views::waits_of(*exam, place.room.directory().rules),
+                                   deferral->wait, &views::Wait::name) == 0)
+      return refuse(Error{Errc::not_found, {}});
   }
   if (sender->role == Role::reader && chance_.percent(8)) {
     const FedTime written = now_ - Millis{chance_.between(0, 5000)};

@@ -83,6 +83,13 @@ std::string_view unfinished_step(const room::State& state, const Exam& exam) {
   return {};
 }
 
+/// Before the signature, deferring a task or a message does not explain why the exam stands still.
+bool may_excuse_step(const Exam& exam, std::string_view deferred) {
+  TaskKind task = TaskKind::none;
+  if (deferred == "message" || deferred == "instruction") return false;
+  return !vigie::is_open(exam) || !task_kind_of(deferred, task);
+}
+
 /// Each event with its age in seconds.
 std::string recent_history(const Exam& exam, FedTime now) {
   std::string text = "; tasks";
@@ -159,14 +166,13 @@ void EscalationCheck::follow(const room::State& state, const Exam& exam) {
     track.exam = started(progress.step, exam.urgency);
   if (progress.step.empty()) track.exam.reset();
   if (track.exam && track.exam->urgency != exam.urgency) {  // the new bound counts from the change
-    track.exam->urgency = exam.urgency;
-    track.exam->deadline =
-        std::max(now, track.exam->since) + silence_bound(progress.step, exam.urgency);
+    track.exam = started(progress.step, exam.urgency);
   }
   if (!track.critical) track.critical = started("critical", Urgency::p0);
   if (!has(exam.flags, ExamFlag::critical)) track.critical.reset();
   for (const Deferral& deferral : exam.deferrals) {
-    if (track.exam) track.exam->restart(deferral.until);
+    if (exam.urgency < deferral.urgency) continue;
+    if (track.exam && may_excuse_step(exam, deferral.wait)) track.exam->restart(deferral.until);
     if (track.critical && deferral.wait == name_of(TaskKind::critical_result))
       track.critical->restart(deferral.until);
   }

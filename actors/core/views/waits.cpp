@@ -318,6 +318,10 @@ replies::WaitStage Wait::stage(FedTime now) const {
   return pager_at && now >= pager_at ? WaitStage::pager : WaitStage::duty_head;
 }
 
+bool is_wait_name(std::string_view name) {
+  return std::ranges::count(wait_definitions, name, &WaitDefinition::name) > 0;
+}
+
 std::vector<Wait> waits_of(const Exam& exam, const Rules& rules) {
   std::vector<Awaited> all;
   if (const auto step = next_step(exam)) all.push_back(*step);

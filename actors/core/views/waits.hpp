@@ -35,6 +35,8 @@ struct Wait {
   bool is_deferred(FedTime now) const { return deferral && now < deferral->until; }
 };
 
+bool is_wait_name(std::string_view name);
+
 /// Never empty before the exam has ended or its hospital has the result. The next step comes first.
 std::vector<Wait> waits_of(const Exam& exam, const Rules& rules);
 

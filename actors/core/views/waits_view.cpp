@@ -229,12 +229,4 @@ std::vector<replies::WaitGroup> due_waits(const View& v, EstablishmentId hospita
   return rows;
 }
 
-Result<void> check_wait_exists(const room::State& state, const DeferWait& command) {
-  const Exam* exam = state.exams().find(state.resolve(command.exam));
-  if (!exam) return {};
-  const std::vector<Wait> waits = waits_of(*exam, state.directory().rules);
-  if (std::ranges::count(waits, command.wait, &Wait::name) > 0) return {};
-  return error_of(Errc::not_found, Why::no_such_wait, {command.wait});
-}
-
 }  // namespace vigie::views

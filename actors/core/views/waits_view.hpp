@@ -21,8 +21,4 @@ std::function<bool(const room::ExamBrief&)> due_filter(const View& v, const View
 /// Cost: one pass over the briefs. @param hospital 0: all.
 std::vector<replies::WaitGroup> due_waits(const View& v, EstablishmentId hospital = {});
 
-/// The entry node's part of the command's check.
-/// @errors not_found: the exam is in the room, and has no wait of that name.
-Result<void> check_wait_exists(const room::State& state, const DeferWait& command);
-
 }  // namespace vigie::views

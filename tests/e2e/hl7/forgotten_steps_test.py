@@ -91,8 +91,8 @@ def test_a_stroke_whose_reader_is_called_away_sounds_then_pages_unless_deferred(
     assert not pages(staff)
     clock.advance(minutes=17)
     assert pages(staff) == {"reading_waits"}
-    with pytest.raises(Refused, match="no wait named scan"):
-        staff.do(NEURO_READER, "defer_wait", exam, wait="scan", minutes=10, reason="avis en cours")
+    with pytest.raises(Refused, match="no wait named lunch"):
+        staff.do(NEURO_READER, "defer_wait", exam, wait="lunch", minutes=10, reason="avis en cours")
     staff.do(NEURO_READER, "defer_wait", exam, wait="report", minutes=10, reason="avis en cours")
     assert not pages(staff)
 

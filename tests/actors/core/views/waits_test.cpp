@@ -5,7 +5,6 @@
 
 #include "actors/core/views/exam_actions.hpp"
 #include "actors/core/views/exam_view.hpp"
-#include "actors/core/views/waits_view.hpp"
 #include "messages/support/text.hpp"
 #include "messages/workflow/labels.hpp"
 #include "messages/workflow/problems.hpp"
@@ -130,7 +129,6 @@ TEST(Waits, ADeferralIsBoundedAndThenTheEscalationStartsAgain) {
   EXPECT_EQ(night.head().say(DeferWait{exam, "scan", 31, "intubation"}).reason.why,
             Why::deferral_length);
   EXPECT_EQ(night.head().say(DeferWait{exam, "scan", 30, ""}).reason.why, Why::reason_size);
-  EXPECT_FALSE(views::check_wait_exists(night.room.state(), {exam, "report", 30, "intubation"}));
   EXPECT_EQ(night.head().say(DeferWait{exam, "scan", 30, "intubation"}).code, Errc::ok);
   EXPECT_EQ(night.stage_after(29_min, exam, "scan"), WaitStage::not_due);
   EXPECT_EQ(night.stage_after(1_min, exam, "scan"), WaitStage::owner);
