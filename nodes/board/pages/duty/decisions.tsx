@@ -34,6 +34,7 @@ addTexts({
   ],
   duty_regulate: ['Ouvrir dans Régulation', 'Open in Regulation'],
   duty_call: ['Appeler {0}', 'Phone {0}'],
+  duty_hospital_number: ['Hôpital :', 'Hospital:'],
   duty_regulators: ['la régulation', 'the regulators'],
   duty_compare: ['Comparer les textes', 'Compare the texts'],
   duty_kind_p0: ['P0 SANS LECTEUR', 'P0 WITHOUT A READER'],

@@ -20,6 +20,7 @@ import {CutNote} from '../exam/lists';
 import {worksAlone} from '../local/mode';
 import {searchHref} from '../search/filters';
 import {PendingList} from '../shell/outage';
+import {joined} from '../worklist/text';
 import {useDecisionAlarm, useEventAlerts} from './alerts';
 import {Centres} from './centres';
 import {useDutyData} from './data';
@@ -27,7 +28,7 @@ import {Decisions, DeferredAlerts, focusNextDecision} from './decisions';
 import {noticesOf} from './event_text';
 import {DutyHolder, openHandover} from './handover';
 import {openSheet} from './handover_sheet';
-import {decisionsOf} from './pending_decisions';
+import {decisionsOf, headlineOf, type Decision} from './pending_decisions';
 import {OpenExamsPanel, UrgencyTiles} from './room';
 import {RosterPanel} from './roster';
 import {lateExams, lateRequests, vitalsOf} from './situation';
@@ -82,7 +83,7 @@ export function Duty({me, link}: ScreenProps) {
   if (!view) return <PendingList link={link} />;
   return (
     <div className="duty">
-      <VitalBar view={view} decisionCount={decisions.length} />
+      <VitalBar view={view} decisions={decisions} />
       <CutNote lists={lists} />
       <UrgencyTiles view={view} />
       <div className="duty-columns">
@@ -123,7 +124,7 @@ function useLossNotice(heads: boolean | undefined) {
 }
 
 /** The first thing that a duty head who was woken needs to know. */
-function VitalBar({view, decisionCount}: ViewProps & {decisionCount: number}) {
+function VitalBar({view, decisions}: ViewProps & {decisions: Decision[]}) {
   const {waiting, oldestMs, offered, others} = vitalsOf(view);
   const offeredText = offered > 0 && trCount('duty_vital_offered', offered);
   const isVital = waiting > 0;
@@ -132,26 +133,29 @@ function VitalBar({view, decisionCount}: ViewProps & {decisionCount: number}) {
     : tr('duty_vital_unknown');
   const unregulated = lateRequests(view).length;
   const late = lateExams(view, 'p0').length;
-  const isGood = view.isLive && !offeredText && unregulated === 0 && late === 0;
+  const headline = headlineOf(decisions);
+  const lateText = view.isLive && joined(headline && tr(headline), late > 0 && tr('duty_vital_late', late));
+  const isGood = view.isLive && !offeredText && unregulated === 0 && !lateText;
   return (
     <div
       className={`duty-vital row ${isVital ? 'is-vital' : isGood ? 'tone-good' : 'tone-warn'}`}
       data-region="vital">
       <b role={isVital ? 'alert' : 'status'}>
         <Icon name={isGood && !isVital ? 'check' : 'alert'} />{' '}
-        {isVital
-          ? tr('duty_vital_waits', waiting)
-          : late > 0 && view.isLive
-            ? tr('duty_vital_late', late)
-            : calmText}
+        {isVital ? tr('duty_vital_waits', waiting) : lateText || calmText}
       </b>
       {isVital && oldestMs !== null && <b className="number">{durationText(oldestMs)}</b>}
-      {(isVital || late > 0) && offeredText && <span>{offeredText}</span>}
+      {(isVital || lateText) && offeredText && <span>{offeredText}</span>}
       {unregulated > 0 && <b>{tr('duty_unregulated', (view.room.isCut ? '≥ ' : '') + unregulated)}</b>}
       {others > 0 && <span>{tr('duty_vital_others', others)}</span>}
-      {decisionCount > 0 && (
+      {decisions.length > 0 && (
         <span className="page-actions">
-          <Button label={tr('duty_to_decide', decisionCount)} hint="d" isSmall onClick={focusNextDecision} />
+          <Button
+            label={tr('duty_to_decide', decisions.length)}
+            hint="d"
+            isSmall
+            onClick={focusNextDecision}
+          />
         </span>
       )}
     </div>

@@ -98,8 +98,12 @@ function Contact({view, row, cause}: CauseProps) {
   if (isRequest(cause)) return atCentre(tr('duty_regulators'), row.origin_site);
   if (cause.wait?.owner === 'reader' && row.reader) return atCentre(row.reader, row.reading_site);
   const hasOwnNumber = ['reader', 'critical_result'].includes(cause.name) || !!cause.task?.say;
-  return hasOwnNumber ? null : (
-    <Phone number={hospitalPhoneOf(row, cause) || hospitalOf(view, row.establishment)?.phone} />
+  const phone = hospitalPhoneOf(row, cause) || hospitalOf(view, row.establishment)?.phone;
+  if (hasOwnNumber || !phone) return null;
+  return (
+    <span>
+      {tr('duty_hospital_number')} <Phone number={phone} />
+    </span>
   );
 }
 

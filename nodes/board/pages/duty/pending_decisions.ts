@@ -11,7 +11,7 @@ import type {
 import {urgencies} from '../common/states';
 import type {Alert, Row} from '../common/types';
 import {isFinished} from '../exam/lists';
-import {causesOf, waitKey, waitOf, type Cause} from '../waits/causes';
+import {causesOf, isDue, waitKey, waitOf, type Cause} from '../waits/causes';
 import {hasTask, mayTakeDuty, unlistedOutstanding, waitingSince, type Situation} from './situation';
 
 type IncidentKind = 'centres' | 'deliveries' | 'kept' | 'parked';
@@ -284,6 +284,13 @@ export function fold(all: Decision[], unfolded: string[]) {
     else folded.set(one.group, (folded.get(one.group) ?? 0) + 1);
   }
   return {shown, folded};
+}
+
+/** The title of the most urgent decision on a critical result or a late P0, if there is one. */
+export function headlineOf(all: Decision[]) {
+  const graveCauses = ({row, causes}: ExamDecision) =>
+    causes.filter(({name, wait}) => name === 'critical_result' || (row.urgency === 'p0' && isDue(wait)));
+  return all.flatMap((one) => (one.kind === 'exam' ? graveCauses(one) : [])).find(Boolean)?.title;
 }
 
 const gravestGroups = [

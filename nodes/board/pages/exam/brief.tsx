@@ -8,6 +8,7 @@ import {patientAge, patientName} from '../common/patient';
 import {useDirectory, useExam} from '../common/queries';
 import {dayAndTime} from '../common/time';
 import type {Card, Exam, Note, Report, Row} from '../common/types';
+import {pendingInstructions} from '../waits/causes';
 import {CriticalLine} from '../waits/critical_line';
 import {CallScript, InstructionCall} from '../waits/instructions';
 import {criticalText, Findings, protocolText, Side} from './facts';
@@ -194,6 +195,8 @@ const reasons: Record<string, ComponentType<{exam: Exam}>> = {
 export function TaskReasons({link, row, names}: {link: Link; row: Row; names: string[]}) {
   const isQueued = names.every((one) => one === 'reader' || one === 'regulator'); // there can be thousands
   const [exam] = useExam(link, row.withheld || isQueued ? '' : row.exam);
+  const hasCall = names.some((one) => one === 'call_technologist' || one === 'instruction');
+  const quotesQuestion = hasCall && pendingInstructions(row).some(({kind}) => kind === 'question');
   const result = row.tasks.find(
     ({task}) => ['call_hospital', 'phone_preliminary'].includes(task) && names.includes(task),
   );
@@ -205,14 +208,13 @@ export function TaskReasons({link, row, names}: {link: Link; row: Row; names: st
             <b>{patientName(exam.sealed)}</b> {patientAge(exam.sealed)}
           </p>
           {names.map((name) => {
+            if (name === 'answer' && quotesQuestion) return null;
             const Reason = reasons[name];
             return Reason && <Reason key={name} exam={exam} />;
           })}
         </div>
       )}
-      {names.some((one) => one === 'call_technologist' || one === 'instruction') && (
-        <InstructionCall row={row} />
-      )}
+      {hasCall && <InstructionCall row={row} />}
       {result && (
         <div className="is-result">
           <CallScript row={row} say={result.say} phone={result.phone} />

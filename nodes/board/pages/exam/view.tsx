@@ -13,7 +13,7 @@ import {Badge} from '../design/layout';
 import {CutNotes} from '../local/reports';
 import {pendingInstructions} from '../waits/causes';
 import {CriticalLine} from '../waits/critical_line';
-import {ackOpened, ackReport, Instructions} from '../waits/instructions';
+import {ackOpened, ackReport, InjectionWarning, Instructions} from '../waits/instructions';
 import {DueWaits} from '../waits/lines';
 import {ExamFacts, Flags, highlightedNotes} from './facts';
 import {FileTabs} from './file_tabs';
@@ -109,7 +109,8 @@ export function ExamView({exam, access, link, children, actions, ...mode}: ExamV
       {(mode.isReadOnly || exam.archived) && exam.received_at && <ReadOnlyNotice exam={exam} />}
       <CutNotes exam={exam} link={link} reason={reason} />
       <Standing exam={exam} />
-      <CriticalLine exam={exam} />
+      <CriticalLine exam={exam} hasPhone={!['requester', 'technologist'].includes(link.role)} />
+      <InjectionWarning row={exam} />
       <DueWaits row={exam} now={link.now()} />
       {actions}
       <div className="exam-columns">

@@ -22,10 +22,9 @@ export function isPerformed(exam: HospitalExam) {
 
 /** The exam was accepted and then stopped, so a technologist may be about to perform it. */
 export function isStopped(exam: HospitalExam, now: number) {
-  const isOff = exam.state === 'CANCELLED' || exam.state === 'HELD';
-  return (
-    isOff && !!exam.protocol && exam.reason !== 'joined' && now - Date.parse(since(exam)) < stoppedShownMs
-  );
+  const isRecent = now - Date.parse(since(exam)) < stoppedShownMs;
+  const isOff = exam.state === 'HELD' || (exam.state === 'CANCELLED' && isRecent);
+  return isOff && !!exam.protocol && exam.reason !== 'joined';
 }
 
 export function stopKey(exam: HospitalExam) {

@@ -21,6 +21,7 @@ import {BeforeCut} from '../local/before_cut';
 import {MessagesPart} from '../messages/thread';
 import {pendingInstructions} from '../waits/causes';
 import {ackOpened} from '../waits/instructions';
+import {HospitalDelay} from '../waits/lines';
 import {
   canRecordDose,
   hasChanged,
@@ -171,6 +172,7 @@ export function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, on
         </div>
         <div className="hospital-steps">
           <h2>{tr('making_steps')}</h2>
+          <HospitalDelay row={exam} now={link.now()} />
           {isChanged && !isOver && <p className="warn">{tr('making_ack_first')}</p>}
           <div className="actions">
             {isNew && !isOver && <Button {...buttonOf(seen)} kind="main" disabled={isDisabled} />}

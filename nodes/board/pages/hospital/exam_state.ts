@@ -38,7 +38,10 @@ const entries: Partial<Record<ExamState, EventKind[]>> = {
 };
 
 /** When the exam entered its state. */
-export function since({state, timeline = [], received_at}: HospitalExam) {
+export function since({state, timeline = [], received_at, waits}: HospitalExam) {
+  // The timeline repeats ExamHeld with each reminder.
+  const hold = waits?.find((one) => one.wait === 'hold');
+  if (hold) return hold.since;
   return timeline.filter((one) => entries[state]?.includes(one.event)).pop()?.at ?? received_at;
 }
 

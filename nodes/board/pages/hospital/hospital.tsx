@@ -25,6 +25,7 @@ import {UnreadBadge} from '../messages/thread';
 import {PendingList} from '../shell/outage';
 import {CriticalLine} from '../waits/critical_line';
 import {ackReport} from '../waits/instructions';
+import {HospitalDelay} from '../waits/lines';
 import {column} from '../worklist/columns';
 import {Confirmation, useConfirmation} from '../worklist/confirmation';
 import {folded, joined} from '../worklist/text';
@@ -67,11 +68,12 @@ function Progress({exam, now, phone}: {exam: HospitalExam; now: number; phone: s
           tr('lasting', durationText(now - Date.parse(since(exam)))),
         )}
       </small>
+      <HospitalDelay row={exam} now={now} />
       {vitalRequest === 'pending' && <p className="warn">{tr('hospital_raised_p0', phone)}</p>}
       {vitalRequest === 'declined' && (
         <p className="warn">{tr('hospital_p0_declined', exam.urgency.toUpperCase())}</p>
       )}
-      <CriticalLine exam={exam} isNamed={false} />
+      <CriticalLine exam={exam} isNamed={false} hasPhone={false} />
       <SecondQuestion exam={exam} />
     </>
   );
@@ -126,7 +128,7 @@ function ReportStatus({exam, isNew}: {exam: HospitalExam; isNew: boolean}) {
         )}{' '}
         <UnreadBadge row={exam} />
         <small>{joined(report?.author, versions > 1 && tr('hospital_version', versions))}</small>
-        <CriticalLine exam={exam} isNamed={false} />
+        <CriticalLine exam={exam} isNamed={false} hasPhone={false} />
         <MissedChange report={report} />
         <SecondQuestion exam={exam} />
       </div>

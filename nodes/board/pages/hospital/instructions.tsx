@@ -5,8 +5,8 @@ import {tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {Button, Trouble, useAction} from '../design/controls';
 import {unreadFor} from '../messages/conversation';
-import {pendingInstructions} from '../waits/causes';
-import {ackInstructions, ItemText} from '../waits/instructions';
+import {changesInjection, pendingInstructions} from '../waits/causes';
+import {ackInstructions, InjectionWarning, ItemText} from '../waits/instructions';
 import type {Alarm} from './alarm';
 import {CardHeader} from './columns';
 import {nameOf, type HospitalExam} from './exam_state';
@@ -32,7 +32,7 @@ export async function confirmInstructions(link: Link, exam: HospitalExam) {
     await command('read_messages', link.role, {exam: exam.exam, through: unread.pop()?.message});
 }
 
-/** @param props without: the kinds that the caller shows itself */
+/** @param props without: the kinds that the caller shows itself. A changed injection is always shown. */
 export function PendingItems({
   link,
   exam,
@@ -42,13 +42,16 @@ export function PendingItems({
   exam: HospitalExam;
   without?: string[];
 }) {
-  const items = pendingInstructions(exam, link.role).filter((one) => !without.includes(one.kind));
+  const items = pendingInstructions(exam, link.role).filter(
+    (one) => changesInjection(one) || !without.includes(one.kind),
+  );
   if (items.length === 0) return null;
   return (
     <div className="hospital-question call-script" data-region="pending">
       {items.map((one) => (
         <ItemText key={one.number} item={one} />
       ))}
+      <InjectionWarning row={exam} />
     </div>
   );
 }

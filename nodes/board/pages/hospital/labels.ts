@@ -239,6 +239,8 @@ addTexts({
     'Images illisibles ou absentes à la lecture ({0}) : renvoyez-les, puis « Images complètes »',
     'The radiologist found images missing or unreadable ({0}). Send them again, then press “Images complete”.',
   ],
+  making_held: ['En attente : ne pas réaliser', 'On hold: do not perform'],
+  making_stop_reason: ['{0} : {1}', '{0}: {1}'],
   making_stop: ['NE PAS RÉALISER', 'DO NOT PERFORM'],
   making_still: ['À RÉALISER QUAND MÊME, lu par {0}', 'PERFORM ANYWAY, to be read by {0}'],
   making_day: ['le service de jour', 'the day service'],

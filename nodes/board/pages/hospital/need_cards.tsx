@@ -13,6 +13,7 @@ import {reportsInForce, ReportTexts} from '../exam/brief';
 import {reasonText} from '../exam/history';
 import {BeforeCut} from '../local/before_cut';
 import {CriticalLine} from '../waits/critical_line';
+import {HospitalDelay} from '../waits/lines';
 import {WithPhones} from '../worklist/columns';
 import {joined} from '../worklist/text';
 import {CardHeader} from './columns';
@@ -58,7 +59,7 @@ function Critical({link, need: {exam}, onSeen, children}: BodyProps) {
     run(() => command('ack_critical', link.role, {exam: exam.exam}).then(() => onSeen(reportKey(exam))));
   return (
     <>
-      <CriticalLine exam={exam} isNamed={false} />
+      <CriticalLine exam={exam} isNamed={false} hasPhone={false} />
       <WholeReport exam={exam} />
       <div className="actions">
         <Button
@@ -133,6 +134,7 @@ function Question({link, need: {exam, isNoted}, children}: BodyProps) {
       : '';
   return (
     <form onSubmit={send}>
+      <HospitalDelay row={exam} now={link.now()} />
       <p className="hospital-question">{exam.open_question}</p>
       <div className="hospital-answer">
         <Field label={tr('hospital_answer')} value={draft.value} onChange={draft.set} purpose="answer" />

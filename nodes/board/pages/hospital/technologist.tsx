@@ -19,6 +19,7 @@ import {BeforeCutBadge} from '../local/before_cut';
 import {UnreadBadge} from '../messages/thread';
 import {PendingList} from '../shell/outage';
 import {ackOpened} from '../waits/instructions';
+import {HospitalDelay} from '../waits/lines';
 import {column, UrgencyCode} from '../worklist/columns';
 import {Confirmation, useConfirmation} from '../worklist/confirmation';
 import {joined} from '../worklist/text';
@@ -57,7 +58,9 @@ function Stopped({link, exam, onSeen}: {link: Link; exam: HospitalExam; onSeen: 
     <div className="panel attention tone-bad" role="alert" data-exam={exam.exam} data-region="stopped">
       <CardHeader title={stopText(exam)} exam={exam} />
       {!isHandedOver(exam) && (
-        <p className="hospital-question">{`${tr('state_' + exam.state)} : ${reasonText(exam)}`}</p>
+        <p className="hospital-question">
+          {tr('making_stop_reason', tr('state_' + exam.state), reasonText(exam))}
+        </p>
       )}
       <PendingItems link={link} exam={exam} without={['hold']} />
       {hasDetails(exam) && needsAck(exam) && <AckChange exam={exam} link={link} />}
@@ -69,11 +72,12 @@ function Stopped({link, exam, onSeen}: {link: Link; exam: HospitalExam; onSeen: 
   );
 }
 
-function Upcoming({exams, onOpen}: ListProps) {
+function Upcoming({exams, now, onOpen}: ListProps & {now: number}) {
   const directory = useDirectory();
   const status = (exam: HospitalExam) => (
     <>
       <small>{tr('making_protocol_of', protocolText(exam.protocol, directory))}</small>
+      <HospitalDelay row={exam} now={now} />
       <div className="hospital-badges">
         {hasChanged(exam) && <Badge tone="bad">{tr('making_changed_request')}</Badge>}
         {imagesWanted(exam) && <Badge tone="warn">{tr('making_more')}</Badge>}
@@ -92,6 +96,17 @@ function Upcoming({exams, onOpen}: ListProps) {
       ) : (
         <p className="panel-note">{tr('making_none_next')}</p>
       )}
+    </Panel>
+  );
+}
+
+function Held({exams, onOpen}: ListProps) {
+  if (exams.length === 0) return null;
+  const status = (exam: HospitalExam) => <small>{reasonText(exam)}</small>;
+  const title = tr('making_held');
+  return (
+    <Panel title={title} count={exams.length} region="held" isFlush>
+      <ExamTable caption={title} exams={exams} columns={[column('status', status)]} onOpen={onOpen} />
     </Panel>
   );
 }
@@ -210,7 +225,15 @@ export function Technologist({me, link}: ScreenProps) {
             <NeedCards link={link} needs={questions} phone={phone} onSeen={markSeen} onOpen={open} />
           </div>
           <div className="stack hospital-list">
-            <Upcoming exams={queue.filter((exam) => exam.exam !== current?.exam)} onOpen={choose} />
+            <Upcoming
+              now={link.now()}
+              exams={queue.filter((exam) => exam.exam !== current?.exam)}
+              onOpen={choose}
+            />
+            <Held
+              exams={unstopped.filter((exam) => exam.state === 'HELD' && !!exam.protocol)}
+              onOpen={open}
+            />
             <Performed
               exams={exams.filter((exam) => isPerformed(exam) && exam.exam !== current?.exam)}
               onOpen={open}

@@ -24,7 +24,7 @@ import {useFollowingViewer, useOtherViewed} from '../exam/viewer_windows';
 import {PreliminaryWarning} from '../local/reports';
 import {causesOf, deferralsOf} from '../waits/causes';
 import {CriticalLine} from '../waits/critical_line';
-import {Instructions} from '../waits/instructions';
+import {InjectionWarning, Instructions} from '../waits/instructions';
 import {CauseLine, DeferButton, Deferrals} from '../waits/lines';
 import type {CriticalSigning} from './calls';
 import type {PhraseStore} from './phrases';
@@ -94,6 +94,7 @@ export function Reading(props: ReadingProps) {
             </p>
           )}
           {details && <CriticalLine exam={details} />}
+          {details && <InjectionWarning row={details} />}
           {details && isAssigned && <Overdue host={host} exam={details} />}
           {change && <ImagesChanged exam={details} change={change} onSeen={markSeen} />}
           <LateResult exam={details} link={link} onDone={again} />

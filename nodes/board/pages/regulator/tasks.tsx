@@ -14,7 +14,7 @@ import {Side} from '../exam/facts';
 import {stateLabel} from '../exam/progress';
 import {examName} from '../exam/wording';
 import {callOf} from '../waits/causes';
-import {DeferButton} from '../waits/lines';
+import {DeferButton, WaitFacts} from '../waits/lines';
 import {PhoneLink, UrgencyCode} from '../worklist/columns';
 import {joined} from '../worklist/text';
 import {ExamActions, hostOf} from './actions';
@@ -191,6 +191,7 @@ export function PressingTask(props: TodoProps) {
         <Side exam={row} />
         <span>{joined(examName(row), stateLabel(row), placeName(row.establishment))}</span>
         {!task.say && <PhoneLink phone={row.phone || phoneOf(row.establishment)} />}
+        <WaitFacts cause={cause} now={screen.link.now()} />
       </header>
       <TaskReasons link={screen.link} row={row} names={[task.task]} />
       {task.task === 'phone_hospital' && <p>{tr('reg_call_how')}</p>}

@@ -1,7 +1,7 @@
 // Why an exam needs the user. The node decides what is late, and the board how it sounds (ops/docs/waits.md).
 
 import {actionOf} from '../actions/actions';
-import type {ActionName, Wait} from '../common/api_types';
+import type {ActionName, CallItem, Wait} from '../common/api_types';
 import {hasText, tr} from '../common/labels';
 import type {Alert, Row, Task} from '../common/types';
 import {byUrgency, type ExamList} from '../exam/lists';
@@ -51,6 +51,23 @@ export function newestRows(...lists: Pick<ExamList, 'rows' | 'loadedAt'>[]) {
 /** @param role Only those addressed to this role. */
 export function pendingInstructions({to_hospital = []}: Row, role?: string) {
   return to_hospital.filter((one) => one.receipt === 'pending' && (!role || one.to === role));
+}
+
+export const changesInjection = ({kind, needs_person}: CallItem) => kind === 'protocol' && !!needs_person;
+
+/** The scan ended after its injection was changed, and nobody has confirmed that change. */
+export function mayBeInjected(row: Row) {
+  return pendingInstructions(row).some(
+    (one) => changesInjection(one) && Date.parse(one.at) <= Date.parse(row.ready_at),
+  );
+}
+
+/** A hospital does not poll its waits, so their `stage` may be out of date. */
+export function lateHospitalWait({waits = []}: Row, now: number) {
+  return waits.find(
+    ({wait, due_at}) =>
+      ['answer', 'scan', 'images', 'more_images'].includes(wait) && Date.parse(due_at) <= now,
+  );
 }
 
 /** 0: none is pending. */

@@ -36,15 +36,22 @@ function statusText({settled, told, by, at}: CriticalResult) {
   return joined(who, dayAndTime(at));
 }
 
-/** @param props isNamed: false directly beside the patient's name */
-export function CriticalLine({exam, isNamed = true}: {exam: Known; isNamed?: boolean}) {
+interface CriticalLineProps {
+  exam: Known;
+  /** False directly beside the patient's name. */
+  isNamed?: boolean;
+  /** False at the hospital, whose own number it is. */
+  hasPhone?: boolean;
+}
+
+export function CriticalLine({exam, isNamed = true, hasPhone = true}: CriticalLineProps) {
   const result = resultOf(exam);
   if (!result) return null;
   return (
     <div className="critical-line" data-region="critical-line" data-exam={exam.exam}>
       <b className="bad">{criticalText(result.finding)}</b>
       {isNamed && <b>{patientName(exam.sealed) || exam.exam}</b>}
-      <PhoneLink phone={result.phone} />
+      {hasPhone && <PhoneLink phone={result.phone} />}
       <span className={result.settled ? 'good' : 'warn'}>{statusText(result)}</span>
     </div>
   );

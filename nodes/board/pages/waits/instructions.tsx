@@ -6,13 +6,14 @@ import {actionOf, commandFields} from '../actions/actions';
 import type {CallItem, Instruction} from '../common/api_types';
 import {addTexts, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
+import {isOneOf} from '../common/states';
 import {dayAndTime} from '../common/time';
 import type {Exam, Row} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {Icon} from '../design/icons';
 import {PhoneLink} from '../worklist/columns';
 import {joined} from '../worklist/text';
-import {newestInstruction, pendingInstructions} from './causes';
+import {changesInjection, mayBeInjected, newestInstruction, pendingInstructions} from './causes';
 import {CriticalLine} from './critical_line';
 
 addTexts({
@@ -27,15 +28,36 @@ addTexts({
     'Une nouvelle consigne est arrivée. Elle n’est pas dans cet appel, et restera à transmettre.',
     'A new instruction has arrived. It is not part of this call, and will still have to be passed on.',
   ],
+  say_lifted: [
+    'L’ATTENTE A ÉTÉ LEVÉE depuis : ne transmettez pas cette mise en attente.',
+    'THE HOLD HAS BEEN LIFTED since: do not pass this hold on.',
+  ],
+  say_injection: ['INJECTION RETIRÉE OU MODIFIÉE', 'INJECTION WITHDRAWN OR CHANGED'],
+  say_injected: [
+    'Le patient a peut-être été injecté : l’examen a été réalisé sans que le changement d’injection soit confirmé.',
+    'The patient may have been injected: the scan was done before the change of injection was confirmed.',
+  ],
   say_instructions: ['Consignes à l’hôpital', 'Instructions to the hospital'],
   say_told: ['à {0}', 'to {0}'],
 });
 
-export function ItemText({item: {kind, text, needs_person}}: {item: CallItem}) {
+export function ItemText({item}: {item: CallItem}) {
+  const {kind, text, needs_person} = item;
   return (
     <p className="call-item">
-      <b className={needs_person ? 'bad' : undefined}>{tr('instruction_' + kind)}</b>{' '}
+      <b className={needs_person ? 'bad' : undefined}>
+        {tr(changesInjection(item) ? 'say_injection' : 'instruction_' + kind)}
+      </b>{' '}
       {text && tr('brief_quote', text)}
+    </p>
+  );
+}
+
+export function InjectionWarning({row}: {row: Row}) {
+  if (!mayBeInjected(row)) return null;
+  return (
+    <p className="callout bad" role="alert">
+      {tr('say_injected')}
     </p>
   );
 }
@@ -68,9 +90,20 @@ export function CallScript({row, say = [], phone}: {row: Row; say?: CallItem[]; 
 /** @param props row: as it was when the call began, which is all that the call records. */
 export function InstructionCall({row, newest = row}: {row: Row; newest?: Row}) {
   const task = row.tasks.find((one) => one.task === 'call_technologist');
+  const say: CallItem[] = task?.say ?? pendingInstructions(row);
+  const isHold = ({kind}: CallItem) => kind === 'hold';
+  const isLifted =
+    say.some(isHold) &&
+    !isOneOf(newest.state, ['HELD', 'CANCELLED', 'REFUSED']) &&
+    !newest.to_hospital?.some(isHold);
   return (
     <>
-      <CallScript row={newest} say={task?.say ?? pendingInstructions(row)} phone={task?.phone ?? row.phone} />
+      <CallScript row={newest} say={say} phone={task?.phone ?? row.phone} />
+      {isLifted && (
+        <p className="callout bad" role="alert">
+          {tr('say_lifted')}
+        </p>
+      )}
       {newestInstruction(newest) > newestInstruction(row) && (
         <p className="bad" role="alert">
           {tr('say_newer')}

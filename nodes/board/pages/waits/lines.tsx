@@ -16,10 +16,12 @@ import {Button, Check} from '../design/controls';
 import {Badge} from '../design/layout';
 import {ExamBrief} from '../exam/brief';
 import {joined} from '../worklist/text';
-import {causesOf, deferralsOf, isDue, waitText, type Cause} from './causes';
+import {causesOf, deferralsOf, isDue, lateHospitalWait, waitText, type Cause} from './causes';
 
 addTexts({
-  waits_owner: ['attendu de : {0}', 'awaited from: {0}'],
+  waits_owner: ['à traiter par : {0}', 'responsible: {0}'],
+  waits_pair: ['régulateur ou assistant', 'regulator or assistant'],
+  waits_total: ['attente totale : {0}', 'total wait: {0}'],
   waits_late: ['EN RETARD', 'OVERDUE'],
   waits_pager: ['RETARD GRAVE', 'SERIOUSLY OVERDUE'],
   waits_deferred: ['Alertes reportées', 'Deferred alerts'],
@@ -34,13 +36,26 @@ addTexts({
 /** From whom it is awaited, and since when. */
 export function WaitFacts({cause: {wait, task}, now}: {cause: Cause; now: number}) {
   const owner = (wait ?? task)?.owner;
-  const since = wait && tr('lasting', durationText(now - Date.parse(wait.since)));
+  const since = wait && tr('waits_total', durationText(now - Date.parse(wait.since)));
   return (
     <span className="soft">
-      {joined(owner && tr('waits_owner', tr('role_' + owner)), since)}{' '}
       {wait?.stage === 'pager' && <Badge tone="bad">{tr('waits_pager')}</Badge>}
-      {(wait ? wait.stage === 'duty_head' : task?.overdue) && <Badge tone="warn">{tr('waits_late')}</Badge>}
+      {(wait ? wait.stage === 'duty_head' : task?.overdue) && (
+        <Badge tone="warn">{tr('waits_late')}</Badge>
+      )}{' '}
+      {joined(owner && tr('waits_owner', tr(owner === 'assistant' ? 'waits_pair' : 'role_' + owner)), since)}
     </span>
+  );
+}
+
+/** Tells a hospital, without a sound, that its scan or its answer is late. */
+export function HospitalDelay({row, now}: {row: Row; now: number}) {
+  const late = lateHospitalWait(row, now);
+  if (!late) return null;
+  return (
+    <p className="wait-line" data-region="hospital-delay">
+      <Badge tone="warn">{tr('waits_late')}</Badge> {waitText(late.wait)}
+    </p>
   );
 }
 

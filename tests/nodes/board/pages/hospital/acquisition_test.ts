@@ -7,7 +7,9 @@ import {
   isStopped,
   pacsProgress,
   parseImageCount,
+  stopKey,
 } from 'pages/hospital/acquisition';
+import {lateHospitalWait, mayBeInjected} from 'pages/waits/causes';
 
 const exam = {exam: 'A', state: 'PROTOCOLLED', urgency: 'p2', modality: 'CT', flags: [], protocol_version: 1};
 
@@ -52,4 +54,24 @@ test('a cancellation stops the technologist only if the exam had a protocol and 
     [{}, {protocol: ''}, {reason: 'joined'}].map((more) => isStopped({...cancelled, ...more}, now)),
     [true, false, false],
   );
+});
+
+const [early, later] = ['2027-01-02T10:00:00Z', '2027-01-02T15:00:00Z'];
+
+test('a hold lasts, and its reminder is no new stop', () => {
+  const held = {...exam, state: 'HELD', protocol: 'P', waits: [{wait: 'hold', since: early}]};
+  assert.equal(stopKey({...held, timeline: [{event: 'ExamHeld', at: later}]}), stopKey(held));
+  assert.ok(isStopped(held, Date.parse(later)));
+});
+
+test('only a scan after the change may have been injected against it', () => {
+  const change = {kind: 'protocol', needs_person: true, receipt: 'pending', at: later};
+  const warns = (ready_at: string) => mayBeInjected({ready_at, to_hospital: [change]});
+  assert.deepEqual(['', early, later].map(warns), [false, false, true]);
+});
+
+test('a scan becomes late without a new row', () => {
+  const row = {waits: [{wait: 'scan', stage: 'not_due', due_at: later}]};
+  assert.ok(!lateHospitalWait(row, Date.parse(early)));
+  assert.ok(lateHospitalWait(row, Date.parse(later)));
 });
