@@ -42,10 +42,20 @@ replies::WaitRow wait_row(const View& v, const Wait& wait) {
   return row;
 }
 
-CallItem call_item(const Exam& exam, const Instruction& one) {
+/// A withdrawn injection is given with its reason.
+std::string instruction_text(const Exam& exam, const Instruction& one) {
   const auto message = std::ranges::find(exam.messages, one.message, &ExamMessage::id);
+  if (message != exam.messages.end()) return message->text;
+  if (one.kind != InstructionKind::protocol || !one.needs_person) return one.text;
+  const auto reason = std::ranges::find_if(exam.notes, [&](const Note& note) {
+    return static_cast<EventKind>(note.event) == EventKind::protocol_revised && note.at == one.at;
+  });
+  return reason == exam.notes.end() ? one.text : one.text + " (" + reason->text + ')';
+}
+
+CallItem call_item(const Exam& exam, const Instruction& one) {
   return {static_cast<CallSubject>(static_cast<int>(one.kind) + 1), one.to,
-          message == exam.messages.end() ? one.text : message->text, one.needs_person};
+          instruction_text(exam, one), one.needs_person};
 }
 
 replies::InstructionRow instruction_row(const View& v, const Exam& exam, const Instruction& one) {

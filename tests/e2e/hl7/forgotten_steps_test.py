@@ -44,7 +44,7 @@ def test_a_withdrawn_injection_is_phoned_and_the_scan_is_then_no_incident(ris, s
     ris.send_lab_result(exam, "Créatinine", 380, "µmol/L", "HH")
     staff.do(REGULATOR, "revise_protocol", exam, protocol="COLIQUE-TDM v1", reason="insuffisance rénale",
              instructions="Pas de produit iodé", revision=staff.exam(exam)["revision"])
-    assert "Pas de produit iodé" in call_to_make(staff, exam)
+    assert "Pas de produit iodé (insuffisance rénale)" in call_to_make(staff, exam)
     staff.do(REGULATOR, "record_call", exam, to="manipulateur")
     ris.complete_scan(exam)
     assert not staff.tasks(exam)

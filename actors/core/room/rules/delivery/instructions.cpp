@@ -40,6 +40,13 @@ void receive(Context& ctx, Exam& exam, Instruction& instruction, ReceivedVia via
   instruction.received_by = via == ReceivedVia::feed ? PersonId{} : ctx.by;
   instruction.received_at = ctx.at;
   if (instruction.kind != InstructionKind::protocol) return;
+  // A caller asks what was injected. A confirmation on screen does not say it.
+  if (instruction.needs_person && via == ReceivedVia::acknowledged &&
+      exam.ready_at >= instruction.at) {
+    note(ctx, exam, EventKind::acquisition_reported,
+         "réalisé avant que le retrait de l'injection soit lu");
+    open_task(ctx, exam, TaskKind::unapproved_scan, ctx.rules().task);
+  }
   const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
   const bool must_confirm = hospital && hospital->protocol_ack;
   if (!must_confirm || via >= ReceivedVia::acknowledged)

@@ -1,5 +1,5 @@
 // Stores a deferral (T58). Waits are derived outside the room (actors/core/views/waits.hpp), so the
-// entry node checks that the wait exists.
+// entry node checks the name.
 #include <algorithm>
 #include <array>
 #include <string>

@@ -115,6 +115,8 @@ TEST(Instructions, AWithdrawnInjectionNeedsAPersonWhateverElseHappens) {
     one.night.complete(one.exam);
     EXPECT_TRUE(one.needs_call());
     one.night.technologist().say(AckProtocol{{one.exam, {}}, 3});
+    EXPECT_TRUE(has_task(one.night.exam(one.exam), TaskKind::unapproved_scan))
+        << "it may have been injected";
     EXPECT_FALSE(one.needs_call(10_min));
   }
 }
