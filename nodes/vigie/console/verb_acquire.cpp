@@ -64,11 +64,15 @@ class Technologists : public Console {
 
   /// Those of the exams that are not on the list to perform, such as one on hold.
   void list_other_instructions(bool is_asked) {
-    query_quietly<replies::ExamList>({}, [this, is_asked](const auto& reply) {
-      for (const replies::ExamRow& row : reply.exams) {
-        if (!waiting_.contains(row.id)) show_instructions(row, Role::technologist, is_asked);
-      }
-    });
+    for (const bool has_ended : {false, true}) {
+      const auto show = [this, is_asked, has_ended](const auto& reply) {
+        for (const replies::ExamRow& row : reply.exams) {
+          if (has_ended != (is_final(row.state) || is_ended_unread(row.state))) continue;
+          if (!waiting_.contains(row.id)) show_instructions(row, Role::technologist, is_asked);
+        }
+      };
+      query_quietly<replies::ExamList>(has_ended ? "tasks" : "open", show);
+    }
   }
 
   /// What was protocolled before this began, and the questions of before.
