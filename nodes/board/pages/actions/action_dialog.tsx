@@ -245,7 +245,7 @@ export function openAction(host: ActionHost, exam: Target, action: Action) {
   host.open(() => <ActionDialog host={host} exam={exam} action={action} />);
 }
 
-type Appearance = Pick<ComponentProps<typeof Button>, 'kind' | 'icon' | 'isSmall'>;
+type Appearance = Pick<ComponentProps<typeof Button>, 'kind' | 'icon' | 'isSmall'> & {label?: string};
 
 /** An action with nothing to ask or to explain is sent at once. */
 export function ActionButton({host, exam, action, ...appearance}: ActionProps & Appearance) {

@@ -8,6 +8,7 @@ import type {ReaderState} from '../common/api_types';
 import {pause} from '../common/boards';
 import {addTexts, tr} from '../common/labels';
 import type {Link} from '../common/link';
+import {patientName} from '../common/patient';
 import {useExam, usePolling} from '../common/queries';
 import {ExamLine} from '../exam/brief';
 import {isLive} from '../shell/outage';
@@ -18,6 +19,7 @@ import {chooseMode} from './state';
 import {readerAction, useReaderHost} from './steps';
 
 addTexts({
+  reader_call_other: ['Noter l’appel pour {0}', 'Record the call for {0}'],
   reader_mode_calling: ['En pause pour téléphoner le résultat', 'Paused to phone the result'],
   reader_mode_calling_how: [
     'Rien ne vous est proposé. Reprenez après votre appel.',
@@ -65,6 +67,8 @@ export function useCallPause(link: Link, reader: ReaderState | null) {
 interface CallProps {
   link: Link;
   number: string;
+  /** Another exam is open, with buttons of the same names, so these name their patient. */
+  isBesideAnother: boolean;
   /** The screen holds the dialog, so it stays when the hospital acknowledges during the call. */
   open: ActionHost['open'];
   confirm: (text: string) => void;
@@ -72,7 +76,7 @@ interface CallProps {
   onReceived: () => void;
 }
 
-export function ReaderCall({link, number, open, confirm, onReceived}: CallProps) {
+export function ReaderCall({link, number, isBesideAnother, open, confirm, onReceived}: CallProps) {
   const [exam, again] = useExam(link, number);
   usePolling(again);
   const [host] = useReaderHost(link, number, (text) => {
@@ -102,6 +106,7 @@ export function ReaderCall({link, number, open, confirm, onReceived}: CallProps)
               host={{...host, open}}
               exam={exam}
               action={action}
+              {...(isBesideAnother && {label: tr('reader_call_other', patientName(exam.sealed) || number)})}
               icon="phone"
               isSmall
             />

@@ -119,6 +119,7 @@ export function Reader({me, link}: ScreenProps) {
         key={exam}
         link={link}
         number={exam}
+        isBesideAnother={!!opened}
         open={openCallDialog}
         confirm={confirm}
         onReceived={() => setAwaitImages((all) => all.filter((one) => one !== exam))}
