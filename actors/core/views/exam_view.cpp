@@ -432,6 +432,7 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e, const Viewer& view
     if (critical && v.directory.rules.need_to_know)
       exam.critical_result.emplace().settled = critical->settled;
     if (keeps_key) exam.checklist.emplace();
+    exam.unopened = e.open_by && v.directory.rules.need_to_know;
     for (replies::DeliveryRow& delivery : exam.deliveries) {
       delivery.detail = std::string(delivery_code(delivery.detail));
     }
