@@ -83,6 +83,7 @@ class PlantedExam:
         yield "PROTOCOLLED"
         if self.state == "HELD":
             regulator.do("hold", exam=exam, reason="Patiente agitée")
+            regulator.do("record_call", exam=exam, to="manipulateur")
             yield self.state
         self.technologist.do("acquisition_started", exam=exam)
         yield "ACQUIRING"

@@ -144,23 +144,26 @@ TEST(Actions, EachRoleIsOfferedItsNextStepsAndNoUnsafeOneAtEveryLevel) {
       for (const Action& action : *shown.actions) (all += name_of(action.name)) += ' ';
       return all;
     };
+    const std::string defer = level >= Level{12} ? "defer_wait " : "";
     EXPECT_EQ(names(night.technologist()), "set_urgency post_message images_progress ");
     night.regulator().claim(exam);
     EXPECT_EQ(names(night.regulator()),
-              "cancel hold set_urgency post_message link_study join_exams tell_result claim "
-              "release_claim ask_info accept refuse ");
+              "cancel hold set_urgency post_message link_study join_exams tell_result " + defer +
+                  "claim release_claim ask_info accept refuse ");
     night.regulator().accept(exam);
     anne.free();
     night.complete(exam);
     EXPECT_EQ(names(night.requester()), "ask_cancel set_urgency post_message ");
     EXPECT_EQ(names(night.head()),
               "ask_cancel hold set_urgency post_message link_study take_over direct pin "
-              "tell_result ask_read ");
-    EXPECT_EQ(names(anne), "post_message tell_result accept_offer decline_offer sign ");
+              "tell_result " +
+                  defer + "ask_read ");
+    EXPECT_EQ(names(anne),
+              "post_message tell_result " + defer + "accept_offer decline_offer sign ");
     EXPECT_EQ(names(night.read(p_bruno)), "");
     anne.accept_offer(exam);
-    EXPECT_EQ(names(anne),
-              "post_message tell_result ask_read want_images release suspend preliminary sign ");
+    EXPECT_EQ(names(anne), "post_message tell_result " + defer +
+                               "ask_read want_images release suspend preliminary sign ");
     anne.sign(exam, 1);
     anne.say(ReviseReport{exam, {2}, ReportKind::withdrawal, "wrong patient"});
     const auto shown = details_for(night.room, night.exam(exam), {p_anne, Role::reader});
