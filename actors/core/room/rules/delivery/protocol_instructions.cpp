@@ -31,6 +31,9 @@ bool has_word_part(std::string_view text, std::initializer_list<std::string_view
 }
 
 bool says_plain_scan(std::string_view text) {
+  for (const std::string_view sign : {"IV-", "iv-", "IV(-)", "INJ-", "inj-", "S/IV", "S/INJ"}) {
+    if (text.find(sign) != std::string_view::npos) return true;
+  }
   return has_word_part(text,
                        {" blanc ", " natif ", " native ", " spc ", " plain ", " unenhanced "});
 }
@@ -51,9 +54,9 @@ bool has_negation(std::string_view text) {
     if (const auto at = words.find(phrase); at != std::string::npos)
       words.replace(at, phrase.size(), " ");
   }
-  return has_word_part(
-      words, {" pas ", " sans ", " non", " aucun", " contre ", "viter ", " annul", " interdi",
-              " no ", " not ", " don t ", " without ", " wo ", " avoid ", " stop"});
+  return has_word_part(words, {" pas ", " sans ", " non", " aucun", " contre ", "viter ", " annul",
+                               " interdi", " no ", " not ", " don t ", " without ", " wo ", " w o ",
+                               " ss ", " avoid ", " stop"});
 }
 
 /// A negation counts only in the clause that mentions the injection.
@@ -73,8 +76,8 @@ bool says_no_injection(std::string_view text) { return has_clause_saying(text, I
 bool orders_injection(const Request& order) {
   if (order.modality == Modality::ct && has_word_part(order.procedure, {" angio"})) return true;
   return has_clause_saying(order.procedure, Injection::yes) ||
-         has_word_part(order.procedure,
-                       {" avec inj", " avec iv ", " apr s inj", " apres inj", " with contrast"});
+         has_word_part(order.procedure, {" avec inj", " avec iv ", " iv iv ", " apr s inj",
+                                         " apres inj", " with contrast"});
 }
 
 Injection injection_in(const Protocol* protocol) {

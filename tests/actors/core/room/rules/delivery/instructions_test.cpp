@@ -132,9 +132,9 @@ TEST(Instructions, AFirstProtocolIsPhonedOnlyIfItWithdrawsTheOrderedInjection) {
     return one.needs_call(10_min);
   };
   EXPECT_TRUE(needs_call("^TDM abdomen avec injection", "NEURO v1", ""));
-  for (const char* ordered :
-       {"^TDM sans et après injection", "^TDM sans/avec IV", "^crâne sans IV + TAP injecté",
-        "^TDM sans injection + angio TSA", "^CT with and without contrast"})
+  for (const char* ordered : {"^TDM sans et après injection", "^TDM sans/avec IV", "^TAP IV-/IV+",
+                              "^crâne sans IV + TAP injecté", "^TDM sans injection + angio TSA",
+                              "^CT with and without contrast"})
     EXPECT_TRUE(needs_call(ordered, "NEURO v1", "")) << ordered;
   EXPECT_FALSE(needs_call("^TDM", "TDM v1", "Injecter sans attendre la créatinine"));
   EXPECT_TRUE(needs_call("^TDM abdomen", "TDM v1", "Ne pas injecter"));
@@ -142,7 +142,8 @@ TEST(Instructions, AFirstProtocolIsPhonedOnlyIfItWithdrawsTheOrderedInjection) {
   EXPECT_FALSE(needs_call("^TDM abdomen avec injection", "TDM v1",
                           "Injection portale, pas de temps tardif"));
   EXPECT_FALSE(needs_call("^TDM crâne sans injection", "NEURO v1", "Ne pas injecter"));
-  EXPECT_FALSE(needs_call("^TDM crâne", "NEURO v1", ""));
+  for (const char* ordered : {"^TDM crâne", "^ENCEPHALE IV-", "^TDM ss inj", "^CT w/o contrast"})
+    EXPECT_FALSE(needs_call(ordered, "NEURO v1", "")) << ordered;
   EXPECT_TRUE(needs_call("^TDM abdomen", "NEURO v1", "Basse dose et sans injection"));
 }
 
