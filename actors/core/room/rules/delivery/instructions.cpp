@@ -91,7 +91,9 @@ bool is_obsolete(const Exam& exam, const Instruction& instruction) {
     case InstructionKind::hold:
       return !is_open(exam);
     case InstructionKind::resume:
-      if (instruction.to == Role::requester && stage_of(exam) == ExamState::ready) return false;
+      // A requester who was told that the reading is held waits for news until the report.
+      if (instruction.to == Role::requester && exam.ready_at && exam.ready_at <= instruction.at)
+        return !is_open(exam);
       // The exam has gone on without it.
       return stage_of(exam) >= ExamState::ready || exam.first_image_at > instruction.at;
     case InstructionKind::message:
