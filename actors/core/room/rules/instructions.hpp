@@ -1,5 +1,5 @@
 // Instructions to a hospital (T57). Each stays pending until a feed acknowledges it, its addressee
-// opens it, or somebody phones it. Those that are overdue share the task call_technologist.
+// opens it, or a caller phones it. Those that are overdue share the task call_technologist.
 // An exam has no instructions below level 12.
 #pragma once
 
