@@ -39,6 +39,8 @@ bool ReaderView::wants(const Event& event) {
     case EventKind::change_acked:
     case EventKind::critical_acked:
     case EventKind::report_revised:
+    case EventKind::report_returned:
+    case EventKind::critical_raised:
     case EventKind::message_posted:
     case EventKind::message_waiting:
     case EventKind::messages_read:

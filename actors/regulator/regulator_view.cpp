@@ -56,6 +56,7 @@ bool RegulatorView::wants(const Event& event) {
     case EventKind::text_received:
     case EventKind::instructions_received:
     case EventKind::wait_deferred:
+    case EventKind::critical_raised:
     case EventKind::message_posted:
     case EventKind::messages_read:
     case EventKind::study_linked:

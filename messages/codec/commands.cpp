@@ -151,7 +151,9 @@ RECORD(Sign, schema::ReportText,
   VALUE(report, Report)
   DATA(text, Text, limits::report_bytes)
   OMIT_EMPTY(NAME(critical, Critical))
-  VALUE(revision, Revision))
+  VALUE(revision, Revision)
+  VALUE(seen, Seen)
+  VALUE(countersigns, Countersigns))
 
 RECORD(SettleLate, schema::SettleLate,
   VALUE(exam, Exam)
@@ -309,7 +311,8 @@ RECORD(AnswerCancel, schema::AnswerCancel,
 RECORD(TellResult, schema::TellResult,
   VALUE(exam, Exam)
   NAME(to, To)
-  TEXT(text, Text, limits::paragraph_bytes))
+  TEXT(text, Text, limits::paragraph_bytes)
+  VALUE(seen, Seen))
 
 RECORD(ReviseReport, schema::ReviseReport,
   VALUE(exam, Exam)
@@ -318,6 +321,7 @@ RECORD(ReviseReport, schema::ReviseReport,
   DATA(text, Text, limits::report_bytes)
   OMIT_EMPTY(NAME(critical, Critical))
   VALUE(drops_critical, DropsCritical)
+  VALUE(seen, Seen)
   VALUE(revision, Revision))
 
 RECORD(AckCritical, schema::ExamRef,

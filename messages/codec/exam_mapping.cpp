@@ -107,6 +107,7 @@ SHARED_RECORD(ReaderState, schema::ReaderState,
   CUSTOM(card, if (x.card) write(wire.initCard(), *x.card),
                if (wire.hasCard()) x.card = read_card(wire.getCard()))
   VALUE(awaits_review, AwaitsReview)
+  VALUE(is_submitted, IsSubmitted)
   VALUE(set_aside, SetAside)
   VALUE(lease, LeaseMs))
 // clang-format on

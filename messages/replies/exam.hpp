@@ -49,6 +49,31 @@ struct OpinionRow {
   std::string text;  ///< Empty until it is signed.
   UtcTime at;
   Extras extras = {};
+  std::string critical = {};           ///< @sparse
+  std::optional<Region> region = {};   ///< Of a reading of one region.
+  std::optional<Role> unread_by = {};  ///< The role that has yet to read the answer.
+  bool countersigned = false;          ///< The text has become the exam's report. @sparse
+};
+
+/// What a reviewer edits and signs. @name Countersign
+struct CountersignDraft {
+  LogIndex index;                      ///< For `countersigns` in `sign`.
+  ReportKind kind = ReportKind::none;  ///< What it becomes: `final`, `addendum` or `correction`.
+  DirectoryName author;
+  std::string text;
+  std::string critical;
+  Extras extras = {};
+};
+
+/// One author's current text in the report of a split exam. @name RegionText
+struct RegionRow {
+  Region region = Region::unknown;  ///< Unknown for the regions of the exam's own reader.
+  DirectoryName author;
+  PersonId author_id;
+  UtcTime at;
+  std::string text;
+  std::string critical;
+  Extras extras = {};
 };
 
 /// @name Note
@@ -104,6 +129,11 @@ struct ReportRow {
   /// What a correction has changed. @board @optional
   std::optional<std::vector<ReportChange>> changes = {};
   Extras extras = {};
+  /// Of a countersigned report: who wrote its draft. @tracked
+  std::optional<DirectoryName> drafted_by = {};
+  std::string draft = {};  ///< That draft, if the reviewer changed it. @sparse
+  /// What the reviewer has changed. @board @optional
+  std::optional<std::vector<ReportChange>> draft_changes = {};
 };
 
 enum class DeliveryStatus : std::uint8_t { unrecognised, pending, acked, failed };
@@ -250,6 +280,14 @@ struct ExamDetail : ExamRow {
   EstablishmentId establishment_id;                ///< @tracked @optional
   /// The hospital has said that all images are there, perhaps without their count. @sparse @tracked
   bool images_complete = false;
+  /// In an open review, from level 12 on.
+  std::optional<CountersignDraft> countersign;
+  std::vector<RegionRow> regions;  ///< Of a split exam. `reports` has them as one text. @sparse
+  /// Of a split exam: the text from which a correction starts, with its addenda. @sparse
+  std::string whole_text;
+  /// In an open further reading: the original exam's messages. Its `opinions` and AI results are
+  /// those of the original exam too. @sparse
+  std::vector<MessageRow> parent_messages;
 };
 
 }  // namespace vigie::replies

@@ -97,6 +97,10 @@ struct ExamRow {
   /// Instructions to the hospital, oldest first. A list's row has only the pending ones. @sparse
   std::vector<InstructionRow> to_hospital;
   std::optional<CriticalRow> critical_result;
+  /// Grows with each result, answer or critical mark. Send it back as `seen`. @sparse @tracked
+  LogIndex result_index;
+  /// Its reader has signed and is free, and the report waits for a colleague. @sparse @tracked
+  bool submitted = false;
   /// With a due wait or a pending instruction: the number to call at the hospital. @optional
   std::string phone;
   std::optional<Withheld> withheld;

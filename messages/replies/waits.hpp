@@ -58,9 +58,12 @@ enum class CallSubject : std::uint8_t {
   question,
   message,
   more_images,
+  cancellation,
+  second_opinion,
   report,
   correction,
-  withdrawal
+  withdrawal,
+  finding
 };
 std::string_view name_of(CallSubject value);
 
@@ -96,6 +99,20 @@ struct InstructionRow : CallItem {
   std::string told;  ///< For a call, who answered.
 };
 
+/// One doctor's critical finding. @name CriticalMark
+struct CriticalMarkRow {
+  std::string finding;
+  DirectoryName author;
+  Purpose purpose = Purpose::none;  ///< Empty for a text on the exam itself.
+  UtcTime at;
+  bool settled = false;
+  bool outdated = false;  ///< Its text was written before the request changed. @sparse
+  /// Only if the exam's report does not have it: an opinion, a review, a held or a late text.
+  /// @sparse
+  std::string text = {};
+  Extras extras = {};
+};
+
 /// @name CriticalResult
 struct CriticalRow {
   std::string finding;
@@ -104,6 +121,7 @@ struct CriticalRow {
   DirectoryName by = {};  ///< Who phoned or acknowledged; empty for a feed.
   std::string told = {};  ///< Who was phoned; empty for an acknowledgement.
   UtcTime at = {};        ///< Empty if the time was not recorded.
+  std::vector<CriticalMarkRow> marks = {};  ///< Oldest first; from level 12 on. @optional
   Extras extras = {};
 };
 

@@ -435,6 +435,8 @@ struct ReaderState {
   # The exam that waits while the reader has a P0.
   leaseMs @12 :Int64;
   # The length that a renewal grants now.
+  isSubmitted @13 :Bool;
+  # The reader has signed the card's exam and is free: the next offer replaces the card.
 }
 
 struct Gap {
@@ -888,6 +890,14 @@ struct ReportText {
   # From level 11 on: the exam's `revision` as the author saw it; 0: not stated. If the patient, side,
   # procedure, modality, region or injection has changed since, the text is stored and not sent. The
   # reply is then `stale` with the reason `request_changed`, and the reader still has the exam.
+  seen @7 :UInt64;
+  # For `sign`, from level 12 on: the exam's `result_index` when the author was shown its `opinions`.
+  # An answer that they were not shown opens the task `unread_answer`.
+  countersigns @8 :UInt64;
+  # For `sign` of a review, from level 12 on: the text becomes the reviewed exam's report, signed by the
+  # reviewer. Give the review's `countersign.index` as it was shown. If the text under review has changed
+  # since, the reply is `stale` with the reason `reviewed_text_changed`, and the reviewer still has the
+  # review. 0: the text is only an answer to the author.
 }
 
 struct ExamReason {
@@ -1009,6 +1019,10 @@ struct TellResult {
   # The function of the person who was informed.
   text @2 :Text;
   # Without patient data. At most `details`; 128 bytes below level 10.
+  seen @3 :UInt64;
+  # From level 12 on: the exam's `result_index` as the caller saw it. A newer result still needs its
+  # call, and the reply is then `ok` with the reason `newer_result`. 0: the call covers every result,
+  # but a reader's call covers only their own critical marks.
 }
 
 struct ReviseReport {
@@ -1027,6 +1041,8 @@ struct ReviseReport {
   # From level 10 on, a correction without `critical` keeps the report's mark unless this is set.
   revision @6 :UInt32;
   # As in ReportText; ignored for a withdrawal.
+  seen @7 :UInt64;
+  # As in ReportText.
 }
 
 struct ResendReport {
@@ -1138,6 +1154,8 @@ enum TaskKind {
   # A withdrawal has not reached a chart that the exam has left: phone the hospital.
   aiResult @31;
   # An AI result may be this exam's, or the author of its report has not seen it.
+  unreadAnswer @32;
+  # A colleague's review or opinion on a signed exam has not been read.
 }
 
 struct CloseTask {
@@ -2154,6 +2172,8 @@ enum EventKind {
   textReceived @112;
   instructionsReceived @113;
   waitDeferred @114;
+  reportReturned @115;
+  criticalRaised @116;
 }
 
 struct Event {

@@ -191,7 +191,7 @@ enum class TaskKind : std::uint8_t {
 #include "messages/types/tasks.inc"
 #undef TASK
 };
-inline constexpr int task_kind_count = 32;
+inline constexpr int task_kind_count = 33;
 /// Open until somebody of its owner's role (owner_of()), or what it waited for, closes it; past
 /// `due` it rings at the duty head's, once.
 struct Task {
@@ -260,8 +260,45 @@ enum class Purpose : std::uint8_t {
   recourse,        ///< a subspecialty's (O16)
   second_opinion,  ///< on a finished exam (F13)
   supervision,     ///< of a reader who is not autonomous (R13)
-  region,          ///< a part of a polytrauma, of which the parent's reader composes the report
+  region,          ///< a part of a polytrauma; from level 12 on, its text joins the parent's report
   replacement      ///< after a withdrawal: its report becomes the parent's next version
+};
+
+/// One author's current text in the report of a split exam (T59).
+struct RegionText {
+  ExamId reading;  ///< the child exam; 0: the regions that the exam's own reader reports
+  Region region = Region::unknown;
+  Report text = {};            ///< preliminary or final
+  PersonId edited_by = {};     ///< a colleague who has countersigned or corrected it
+  bool awaits_review = false;  ///< the child exam's reader is supervised
+  bool operator==(const RegionText&) const = default;
+};
+
+/// The exam's reader has signed and is free, and the report waits for colleagues (T60).
+struct Submission {
+  LogIndex since;             ///< 0: it does not
+  bool needs_author = false;  ///< a reading has ended in a way that its author must see
+  bool operator==(const Submission&) const = default;
+};
+
+/// A reviewer has signed `report` in place of `draft` (T60).
+struct Countersignature {
+  ReportId report;
+  Report draft;
+  bool operator==(const Countersignature&) const = default;
+};
+
+/// A critical mark on any text of an exam, or of its child exams (T61).
+struct CriticalMark {
+  std::string finding;
+  Bits128 text;  ///< its hash
+  PersonId author;
+  Purpose purpose = Purpose::none;  ///< of the reading
+  LogIndex index;
+  FedTime at;
+  std::uint32_t revision = 0;  ///< of the request; 0: the text was written for an earlier one
+  bool is_settled = false;     ///< without ExamFlag::critical, all marks are settled
+  bool operator==(const CriticalMark&) const = default;
 };
 
 /// A reader who was considered, with the terms of his score (lower total is better).
@@ -402,6 +439,14 @@ struct Exam {
   std::uint32_t instructions_issued = 0;
   std::vector<Instruction> to_hospital = {};  ///< each message, and the newest of each other kind
   std::vector<Deferral> deferrals = {};       ///< at most one for each wait
+  std::uint32_t lifted_hold = 0;  ///< Instruction::number of a hold that ended while it was pending
+  std::vector<CriticalMark> critical_marks = {};
+  bool has_open_child = false;
+  Role answer_for = {};  ///< who must read a child's text; for a parent, its first unread one
+  bool is_answer_unread = false;  ///< of a child
+  Submission submission = {};
+  std::vector<RegionText> regions = {};
+  std::vector<Countersignature> countersignatures = {};  ///< the newest few
   bool operator==(const Exam&) const = default;
 };
 

@@ -19,7 +19,9 @@ enum class InstructionKind : std::uint8_t {
   resume,
   question,
   message,
-  more_images
+  more_images,
+  cancellation,
+  second_opinion
 };
 
 /// How an instruction reached the hospital.
@@ -39,8 +41,8 @@ struct Instruction {
   Role to{};                  ///< the requester or the technologist
   std::string text = {};      ///< empty for a message, whose text is in Exam::messages
   bool needs_person = false;  ///< only ReceivedVia::acknowledged and ReceivedVia::phoned count
-  MessageId message = {};
-  std::uint32_t number = 0;  ///< grows with each instruction of the exam
+  MessageId message = {};     ///< for a second opinion, its report's id
+  std::uint32_t number = 0;   ///< grows with each instruction of the exam
   PersonId by = {};
   FedTime at = {};
   ReceivedVia via = ReceivedVia::nothing;

@@ -32,3 +32,4 @@ TASK(unapproved_scan, regulator)    // the hospital reports a scan that was not 
 TASK(unsent_revision, reader)       // a supervised reader's addendum or correction has not been sent (R13)
 TASK(wrong_chart, regulator)        // a withdrawal has not reached a former patient's chart: phone (T52)
 TASK(ai_result, regulator)          // an AI result may be this exam's, or its report's author has not seen it (A4)
+TASK(unread_answer, reader)         // a colleague's review or opinion on a signed exam has not been read (T62)

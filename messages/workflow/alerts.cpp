@@ -187,7 +187,9 @@ Alert reader_event_alert(const Event& event) {
     case EventKind::delivery_failed:
     case EventKind::study_gone:
     case EventKind::study_unlinked:
-    case EventKind::task_opened:  // only ai_result
+    case EventKind::report_returned:
+    case EventKind::critical_raised:
+    case EventKind::task_opened:  // only ai_result and unread_answer
       return Alert::chime;
     case EventKind::images_added:  // an open viewer does not show them until it is reloaded
       return is_in_hand(event.state) ? Alert::chime : Alert::notice;
@@ -212,6 +214,7 @@ Alert requester_event_alert(const Event& event) {
     case EventKind::report_validated:
     case EventKind::report_revised:
     case EventKind::read_twice:
+    case EventKind::critical_raised:
       return Alert::chime;
     case EventKind::procedure_changed:  // a report may have gone out
       return event.state >= ExamState::ready ? Alert::chime : Alert::none;
@@ -364,6 +367,7 @@ Alert task_alert(TaskKind task, Urgency urgency, bool is_overdue, Role role) {
 Alert task_alert(const replies::TaskRow& task, Urgency urgency, Role role) {
   if (task.task == TaskKind::none) return Alert::notice;
   if (task.owner == Role::reader && audience_of(role) == Audience::regulation) return Alert::none;
+  if (task.task == TaskKind::unread_answer && task.owner == role) return Alert::chime;
   const Alert alert = task_alert(task.task, urgency, task.overdue, role);
   // The patient may be on the table, so one chime is not enough.
   if (audience_of(role) == Audience::regulation &&

@@ -243,6 +243,7 @@ constexpr Label label_rows[] = {
     {Group::task, "wrong_chart", "COMPTE RENDU À RETIRER d'un autre dossier : appeler l'hôpital",
      "REPORT TO REMOVE from another chart: phone the hospital"},
     {Group::task, "ai_result", "RÉSULTAT D'IA À VÉRIFIER", "AI RESULT TO CHECK"},
+    {Group::task, "unread_answer", "AVIS D'UN CONFRÈRE À LIRE", "COLLEAGUE'S ANSWER TO READ"},
     {Group::task, "images_stalled", "images incomplètes : appeler le manipulateur",
      "images incomplete: call the technologist"},
     // Not a TaskKind: the consoles list a pending cancellation among the tasks.

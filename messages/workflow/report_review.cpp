@@ -1,5 +1,6 @@
 #include "messages/workflow/report_review.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "messages/hl7/reports/read_back.hpp"
@@ -9,6 +10,7 @@
 #include "messages/hl7/terms/side_words.hpp"
 #include "messages/hl7/text/spelling.hpp"
 #include "messages/support/text.hpp"
+#include "messages/workflow/labels.hpp"
 
 namespace vigie::presentation {
 namespace {
@@ -24,13 +26,58 @@ support::Bilingual conflicting_passages(std::string_view report) {
                             hl7::shortened(conflict->conclusion, bytes_max));
 }
 
+/// A cancelled region that no other reading has taken over.
+bool is_left_unread(const ReportFile& file, const replies::OpinionRow& reading) {
+  return reading.region && std::ranges::all_of(file.readings, [&](const replies::OpinionRow& one) {
+           return one.region != reading.region || is_ended_unread(one.state);
+         });
+}
+
+/// The API has one text for each code.
+void add_question(std::vector<ReviewQuestion>& questions, ReviewQuestion question) {
+  const auto same = std::ranges::find(questions, question.code, &ReviewQuestion::code);
+  if (same == questions.end()) return questions.push_back(std::move(question));
+  same->text.english += '\n' + question.text.english;
+  same->text.french += '\n' + question.text.french;
+}
+
+/// An answer is quoted whole, because confirming the question counts as having read it.
+void ask_about_readings(const ReportFile& file, std::vector<ReviewQuestion>& questions) {
+  for (const replies::OpinionRow& reading : file.readings) {
+    if (reading.unread_by == Role::reader && reading.critical.empty()) {
+      add_question(questions, {"colleague_answer",
+                               support::bilingual("{} ANSWERED: “{}”", "RÉPONSE de {} : « {} »",
+                                                  reading.reader, reading.text)});
+    } else if (reading.unread_by == Role::reader) {
+      add_question(questions, {"colleague_answer",
+                               support::bilingual("{} found a CRITICAL RESULT ({}): “{}”",
+                                                  "{} signale un RÉSULTAT CRITIQUE ({}) : « {} »",
+                                                  reading.reader, reading.critical, reading.text)});
+    } else if (file.report.empty() && is_left_unread(file, reading)) {
+      const std::string_view region = name_of(*reading.region);
+      add_question(
+          questions,
+          {"region_unread",
+           support::bilingual(
+               "NO COLLEAGUE HAS READ this region, so your report must cover it: {0}",
+               "AUCUN CONFRÈRE N'A LU cette région, votre compte rendu doit la couvrir : {1}",
+               label(Group::region, region, Language::english),
+               label(Group::region, region, Language::french))});
+    }
+  }
+}
+
 }  // namespace
 
 ReportFile report_file(const replies::ExamDetail& exam) {
   ReportFile file{exam.side, exam.sealed};
   file.is_cancel_asked = exam.has(ExamFlag::cancel_asked);
-  for (const replies::MessageRow& message : exam.messages) {
-    if (message.unread && message.to == Role::reader) file.unread.push_back(message);
+  file.seen = exam.result_index;
+  if (exam.parent.empty() || exam.countersign) file.readings = exam.opinions;
+  for (const auto* messages : {&exam.parent_messages, &exam.messages}) {
+    for (const replies::MessageRow& message : *messages) {
+      if (message.unread && message.to == Role::reader) file.unread.push_back(message);
+    }
   }
   for (const replies::ReportRow& report : exam.reports) {
     if (report.kind == ReportKind::addendum) {
@@ -40,6 +87,11 @@ ReportFile report_file(const replies::ExamDetail& exam) {
       file.report = report.kind == ReportKind::withdrawal ? "" : report.text;
       file.critical = report.critical;
     }
+  }
+  if (!exam.whole_text.empty() && is_final(exam.state)) file.report = exam.whole_text;
+  if (exam.countersign) {
+    file.report = exam.countersign->text;
+    file.critical = exam.countersign->critical;
   }
   return file;
 }
@@ -53,6 +105,7 @@ Result<ReportReview> review_report(const ReportFile& file, std::string_view type
     out.questions.push_back({code, support::bilingual(parts...)});
   };
   constexpr std::size_t quoted_bytes = 120;
+  ask_about_readings(file, out.questions);
   if (file.is_cancel_asked) {
     ask("cancel_asked", "the hospital ASKS TO CANCEL this exam",
         "l'hôpital DEMANDE L'ANNULATION de cet examen");

@@ -1,5 +1,5 @@
-// The questions that the board and the console ask before a text is signed. The author can confirm
-// each of them: none prevents a signature.
+// The questions that the board, the console and the libraries ask before a text is signed. The
+// author can confirm each of them: none prevents a signature.
 #pragma once
 
 #include <string>
@@ -20,6 +20,8 @@ struct ReportFile {
   std::string report = {};    ///< as the hospital has it, addenda first; empty once withdrawn
   std::string critical = {};  ///< the critical finding that `report` is marked with
   bool is_cancel_asked = false;
+  std::vector<replies::OpinionRow> readings = {};  ///< of colleagues
+  LogIndex seen = {};  ///< for Sign::seen, once the questions are confirmed
 };
 ReportFile report_file(const replies::ExamDetail& exam);
 
@@ -34,9 +36,11 @@ struct ReportReview {
   std::vector<ReviewQuestion> questions = {};
 };
 
-/// Asked of every correction of a critical report. Leave it out if the correction is marked too.
+/// Asked of every correction or countersignature of a critical text. Leave it out if the new text
+/// is marked too.
 inline constexpr std::string_view critical_lost = "critical_lost";
 
+/// @param is_correction Also true for a countersignature.
 /// @param templates Those from which the text may have been begun.
 /// @errors Errc::bad_value with Why::rich_text: the text is RTF.
 Result<ReportReview> review_report(const ReportFile& file, std::string_view typed,

@@ -16,6 +16,15 @@ std::vector<replies::TextRun> reply_runs(const std::vector<hl7::TextRun>& runs) 
   return out;
 }
 
+std::vector<replies::ReportChange> changes_from(const std::vector<hl7::VersionText>& earlier,
+                                                const replies::ReportRow& report) {
+  std::vector<replies::ReportChange> changes;
+  for (const hl7::ChangedPassage& passage : hl7::changed_passages(earlier, report.text)) {
+    changes.push_back({passage.heading, reply_runs(passage.before), reply_runs(passage.after)});
+  }
+  return changes;
+}
+
 /// "côté GAUCHE → DROIT" of the room's "side: left -> right".
 std::string change_label(const std::string& change, Language language) {
   const std::size_t colon = change.find(": "), arrow = change.find(" -> ");
@@ -55,11 +64,12 @@ std::vector<replies::ReportChange> report_changes(const replies::ExamDetail& exa
     const auto one = std::ranges::find(exam.reports, version, &replies::ReportRow::version);
     if (one != exam.reports.end()) earlier.push_back({one->kind, one->text});
   }
-  std::vector<replies::ReportChange> changes;
-  for (const hl7::ChangedPassage& passage : hl7::changed_passages(earlier, report.text)) {
-    changes.push_back({passage.heading, reply_runs(passage.before), reply_runs(passage.after)});
-  }
-  return changes;
+  return changes_from(earlier, report);
+}
+
+std::vector<replies::ReportChange> draft_changes(const replies::ReportRow& report) {
+  if (report.draft.empty()) return {};
+  return changes_from({{ReportKind::final_, report.draft}}, report);
 }
 
 std::string message_name(const replies::DeliveryRow& row, Language language) {
@@ -70,7 +80,9 @@ std::string message_name(const replies::DeliveryRow& row, Language language) {
 }
 
 std::string unsent_text_reason(Reason reason, Language language) {
-  if (reason.why == Why::awaits_review) return text_of(reason, language);
+  if (reason.why == Why::awaits_review || reason.why == Why::reviewed_text_changed ||
+      reason.why == Why::cannot_countersign)
+    return text_of(reason, language);
   if (reason.why == Why::kept_preliminary)
     return text_of(reason, language) + ". " + label(Group::code, "sign_again", language);
   if (reason.why != Why::request_changed || reason.about.size() < 2) return {};

@@ -23,4 +23,7 @@ std::string message_name(const replies::DeliveryRow& row, Language language);
 /// Why the room has stored a text instead of sending it, for its author; empty for other reasons.
 std::string unsent_text_reason(Reason reason, Language language);
 
+/// What a reviewer has changed in the draft that they countersigned.
+std::vector<replies::ReportChange> draft_changes(const replies::ReportRow& report);
+
 }  // namespace vigie::presentation

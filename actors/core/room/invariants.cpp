@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/rules/lost_centres.hpp"
@@ -114,7 +115,12 @@ void check_exam(Check& check, const Exam& e) {
   const State& state = check.room.state();
   const bool given = is_in_hand(e.state) || e.state == ExamState::offered;
   const Session* holder = state.sessions().find(e.reader_session);
-  if (given) {
+  if (e.submission.since) {
+    check.expect(e.state == ExamState::preliminary && has_open_mandatory(state, e),
+                 "T60 a submitted report waits for a reading", e);
+    check.expect(!holder || holder->exam != e.id, "T60 the author of a submitted report is free",
+                 e);
+  } else if (given) {
     check.expect(holder && holder->live && holder->exam == e.id,
                  "I9 an assigned exam is in its reader's hand", e);
     check.expect(e.epoch.index != 0 && e.epoch.index <= check.room.applied().value,

@@ -40,7 +40,9 @@ ReaderState reader_state(const State& state, const Session& session) {
   reader.is_in_contact = session.live && session.door;
   reader.set_aside = session.suspended;
   reader.lease = lease_of(state, session.id);
-  if (const Exam* exam = session.exam ? state.exams().find(session.exam) : nullptr) {
+  const ExamId shown = session.exam || !session.live ? session.exam : session.submitted;
+  if (const Exam* exam = shown ? state.exams().find(shown) : nullptr) {
+    reader.is_submitted = !session.exam;
     reader.card = card_in_utc(card_of(*exam), state.dates());
     reader.awaits_review = has_open_mandatory(state, *exam);
   }

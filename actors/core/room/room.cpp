@@ -124,6 +124,9 @@ Answer on_set_level(Context& ctx, const SetLevel& command) {
     });
     for (const ExamId id : to_update) (void)ctx.state.edit_exam(id);
   }
+  if (!levels::prefers_paediatric_reader(before) &&
+      levels::prefers_paediatric_reader(command.level))
+    give_to_free(ctx);
   if (!levels::opens_late_report_task(before) && levels::opens_late_report_task(command.level)) {
     for (const ExamId id : ctx.state.reported()) {
       update_late_report_task(ctx, *ctx.state.exams().find(id));

@@ -72,7 +72,8 @@ bool is_own_exam(const Exam& exam, PersonId reader) {
   };
   return exam.reader == reader || exam.last_reader == reader || exam.reserved_for == reader ||
          std::ranges::any_of(exam.timeline, was_given) ||
-         std::ranges::any_of(exam.reports, has_signed);
+         std::ranges::any_of(exam.reports, has_signed) ||
+         std::ranges::any_of(exam.regions, has_signed, &RegionText::text);
 }
 
 bool states_reason(std::string_view reason) {

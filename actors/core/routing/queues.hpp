@@ -37,7 +37,7 @@ struct QueueKey {
   Modality modality = Modality::unknown;
   bool any_skill = false;  ///< relaxed: every reader privileged for the modality
   Skill skill = Skill::general;
-  bool child = false;  ///< needs the paediatric privilege whatever was relaxed
+  bool child = false;  ///< calls for the paediatric skill
   GroupId group;       ///< 0: every centre (exceptional exams)
   GroupId overflow;    ///< 0: not opened
   PersonId reserved;   ///< the only one who may, whatever his skill and his centre; 0: all

@@ -74,9 +74,11 @@ Filter filter_for(const Queue& queue, const ReaderView& reader) {
                      [&](const Privilege& p) { return p.modalities.contains(key.modality); })) {
     return Filter::modality;
   }
-  if (key.child && !reader.skills.contains(Skill::paediatric)) return Filter::age;
+  const bool lacks_paediatrics = key.child && !reader.skills.contains(Skill::paediatric);
+  if (lacks_paediatrics && !reader.may_read_children) return Filter::age;
   if (key.reserved) return key.reserved == reader.person ? Filter::eligible : Filter::reserved;
   if (reader.off_roster) return Filter::roster;
+  if (lacks_paediatrics && !key.any_skill) return Filter::skill;
   if (!key.any_skill && key.skill != Skill::general && !reader.skills.contains(key.skill)) {
     return Filter::skill;
   }
@@ -138,6 +140,10 @@ Candidate score(const ExamView& view, const ReaderView& reader, FedTime now) {
   c.idle = -static_cast<std::int32_t>(std::clamp<std::int64_t>(idle, 0, weight::idle_max));
   const Skill skill = view.exam->skill;
   if (skill != Skill::general && reader.skills.contains(skill)) c.skill = -weight::skill;
+  const bool is_paediatric_match = reader.may_read_children && skill != Skill::paediatric &&
+                                   reader.skills.contains(Skill::paediatric) &&
+                                   queue_key_of(*view.exam).child;
+  if (is_paediatric_match) c.skill -= weight::skill;
   c.territory = farness(reader.areas, view.areas);
   if (view.same_patient && view.same_patient == reader.person) c.continuity = -weight::continuity;
   c.fairness = std::min(static_cast<std::int32_t>(reader.units) / weight::units_per_point,

@@ -34,6 +34,7 @@ struct ReaderView {
   bool site_degraded = false;           ///< his centre works badly: preferred last
   bool off_roster = false;              ///< others are on the roster now, he is not
   UtcTime shift_until;                  ///< by the roster; 0: it does not say
+  bool may_read_children = false;       ///< without the paediatric skill; from level 12 on
   bool operator==(const ReaderView&) const = default;
 };
 

@@ -162,7 +162,7 @@ void try_follow_up(Trial& t) {
   t.add(ActionName::record_call, RecordCall{t.id, typed});
   if (!t.passes(DeferWait{t.id, typed, 1, typed})) return;
   for (const Wait& wait : waits_of(t.exam, t.ctx.directory().rules))
-    t.offer(ActionName::defer_wait, wait.name());
+    t.add(ActionName::defer_wait, wait.name(), DeferWait{t.id, std::string(wait.name()), 1, typed});
 }
 
 void try_archived(Trial& t) {

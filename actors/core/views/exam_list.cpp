@@ -6,6 +6,7 @@
 
 #include "actors/core/room/listing.hpp"
 #include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/rules/reports.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/views/exam_actions.hpp"
 #include "actors/core/views/exam_view.hpp"
@@ -17,12 +18,27 @@
 namespace vigie::views {
 namespace {
 
+/// A reviewer has changed their text.
+bool has_edited_draft(const Exam& e, PersonId author) {
+  return std::ranges::any_of(e.countersignatures, [&](const Countersignature& one) {
+    const auto report = std::ranges::find(e.reports, one.report, &Report::id);
+    return one.draft.author == author && report != e.reports.end() &&
+           (report->text != one.draft.text || report->critical != one.draft.critical);
+  });
+}
+
 /// A late text of theirs waits, something came after their report, or a second opinion was given.
 bool has_news_for(const View& v, const Exam& e, PersonId author) {
   const bool waits = std::any_of(e.reports.begin(), e.reports.end(), [&](const Report& r) {
     return r.author == author && r.kind == ReportKind::late && !r.settled;
   });
-  const bool is_author = std::ranges::count(e.reports, author, &Report::author) > 0;
+  const bool is_author =
+      std::ranges::count(e.reports, author, &Report::author) > 0 || room::is_author(e, author);
+  const bool is_marker = std::ranges::count(e.critical_marks, author, &CriticalMark::author) > 0;
+  if (is_marker && has(e.flags, ExamFlag::critical)) return true;
+  if (is_author && e.answer_for == Role::reader && room::has_task(e, TaskKind::unread_answer))
+    return true;
+  if (has_edited_draft(e, author)) return true;
   if (is_author && room::has_task(e, TaskKind::images_after_report)) return true;
   if (is_author && room::has_task(e, TaskKind::ai_result)) return true;
   if (is_author && room::has_task(e, TaskKind::unsent_revision)) return true;

@@ -9,7 +9,9 @@
 #include "actors/core/room/rules/late_text.hpp"
 #include "actors/core/room/rules/local_room.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
 #include "actors/core/views/exam_actions.hpp"
+#include "actors/core/views/readings_view.hpp"
 #include "actors/core/views/released_facts.hpp"
 #include "actors/core/views/studies_view.hpp"
 #include "actors/core/views/waits_view.hpp"
@@ -83,29 +85,6 @@ std::vector<replies::TaskRow> tasks_of(const View& v, const Exam& e) {
                      .only_new_text = room::is_text_review(e, t.kind)});
   }
   return tasks;
-}
-
-/// The question and the answer of each child exam that is still in the room.
-std::vector<replies::OpinionRow> opinions_of(const View& v, const Exam& parent) {
-  std::vector<replies::OpinionRow> opinions;
-  for (const ExamId id : parent.children) {
-    const Exam* child = v.state.exams().find(id);
-    if (!child) continue;
-    const auto question = std::ranges::find(
-        child->notes, static_cast<std::uint8_t>(EventKind::read_asked), &Note::event);
-    const bool has_question = question != child->notes.end();
-    const auto answer = std::ranges::find(child->reports, ReportKind::final_, &Report::kind);
-    const bool has_answer = answer != child->reports.end();
-    opinions.push_back({.exam = exam_number(v.directory, id),
-                        .purpose = child->purpose,
-                        .state = child->state,
-                        .question = has_question ? question->text : std::string(),
-                        .asked_by = v.person(has_question ? question->by : PersonId{}),
-                        .reader = v.person(child->reader),
-                        .text = has_answer ? answer->text : std::string(),
-                        .at = v.utc(child->signed_at)});
-  }
-  return opinions;
 }
 
 /// By addressee; those without an unread message are left out.
@@ -296,6 +275,8 @@ replies::ExamRow row_of(const View& v, const Exam& e, Extent extent) {
   }
   row.tasks = tasks_of(v, e);
   add_follow_up(v, e, extent, row);
+  row.result_index = room::result_index(v.state, e);
+  row.submitted = room::is_submitted(e);
   row.flags = replies::flag_names(e.flags);
   row.unread_messages = unread_counts(e);
   row.outdated_report = has_outdated_report(e);
@@ -367,7 +348,8 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e) {
   row.establishment_id = e.request.establishment;
   row.reserved_for = v.person(e.reserved_for);
   for (const ExamId child : e.children) row.children.push_back(exam_number(v.directory, child));
-  row.opinions = opinions_of(v, e);
+  const Exam& original = original_of(v, e);
+  if (&original != &e) row.parent_messages = messages_of(v, original);
   const bool reviews = e.purpose == Purpose::supervision && is_open(e);
   if (const Exam* parent = reviews ? v.state.exams().find(e.parent) : nullptr) {
     for (const Report* text : room::texts_to_review(*parent))
@@ -380,8 +362,8 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e) {
                          .by = v.person(n.by),
                          .text = n.text});
   }
-  for (const Finding& f : e.findings) row.findings.push_back(finding_row(v, f));
-  for (const PossibleFinding& f : e.possible_findings) {
+  for (const Finding& f : original.findings) row.findings.push_back(finding_row(v, f));
+  for (const PossibleFinding& f : original.possible_findings) {
     row.possible_findings.push_back(finding_row(v, f.finding));
     row.possible_findings.back().caveat = f.is_same_patient ? "exam" : "patient";
   }
@@ -391,6 +373,7 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e) {
   if (row.state == e.state) row.delivered_at = v.utc(e.delivered_at);
   for (const Report& r : e.reports) row.reports.push_back(report_row(v, e, r));
   add_document_ids(v, e, row.reports);
+  add_readings(v, e, row);
   for (const Report& text : e.held_texts) {
     const auto is_newer = [&](const replies::ReportRow& r) { return r.index > text.index; };
     row.reports.insert(std::ranges::find_if(row.reports, is_newer), held_row(v, e, text));
@@ -424,6 +407,8 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e, const Viewer& view
   if (viewer.only_hospital()) {  // the hospital must not act on a text that was not sent
     std::erase_if(exam.reports, [](const replies::ReportRow& report) { return report.held; });
     exam.under_review.clear();
+    exam.countersign.reset();
+    for (replies::ReportRow& report : exam.reports) report.draft.clear();
   }
   if (disclosure != Disclosure::clinical) {
     const bool keeps_key = exam.checklist && v.directory.rules.need_to_know;

@@ -145,7 +145,7 @@ void add_late_exam(replies::Incidents& reply, const View& v, const Exam& e) {
 
 void add_support_tasks(replies::Incidents& reply, const View& v, const Exam& e) {
   using enum TaskKind;
-  constexpr auto of_clinicians = Set<TaskKind, std::uint32_t>::of(
+  constexpr auto of_clinicians = Set<TaskKind, std::uint64_t>::of(
       phone_hospital, settle_late, phone_preliminary, local_conflict, refused_message,
       order_awaited, phoned_before, review_change, ack_change, wrong_chart, ai_result);
   for (const Task& t : e.tasks) {

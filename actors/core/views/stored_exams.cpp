@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
+#include <optional>
+#include <utility>
 
 #include "actors/core/room/rules/checks.hpp"
 #include "actors/core/room/rules/reports.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/queries.hpp"
@@ -54,55 +56,104 @@ bool add_if_admitted(const room::State& state, const FileReport& stored, const a
   const auto admission = room::admission_of(attempt, exam, report, command.revision);
   const bool awaits_review = admission == room::Admission::waits && is_open(exam);
   if (admission != room::Admission::sent && !awaits_review) return false;
+  report = room::with_regions(state, exam, std::move(report));
   if (awaits_review) report.kind = ReportKind::preliminary;
   if (is_version(report.kind)) exam.state = ExamState::validated;
   exam.reports.push_back(std::move(report));
   return true;
 }
 
-replies::StoredExam stored_exam(const View& v, Exam exam) {
-  const auto committed_count = std::ssize(exam.reports);
-  for (const FileReport& stored : v.kept) {
-    if (exam_of(stored) != exam.id) continue;
-    std::visit([&](const auto& text) { add_if_admitted(v.state, stored, text, exam); },
-               stored.report);
+/// The stored texts, applied in their order to copies of their exams.
+class StoredTexts {
+ public:
+  StoredTexts(const room::State& state, const std::vector<FileReport>& stored) : state_(state) {
+    for (const FileReport& one : stored) add(one);
   }
-  exam.held_texts.clear();
-  const replies::ExamDetail all = exam_detail(v, exam);
-  return {all.exam, {all.reports.begin() + committed_count, all.reports.end()}};
+
+  std::map<ExamId, Exam> copies;
+  std::vector<FileReport> for_hospitals;
+
+ private:
+  Exam* copy_of(ExamId id) {
+    const Exam* exam = state_.exams().find(id);
+    return exam ? &copies.try_emplace(id, *exam).first->second : nullptr;
+  }
+
+  void add(const FileReport& stored) {
+    Exam* exam = copy_of(exam_of(stored));
+    if (!exam) return;
+    const std::size_t count_before = exam->reports.size();
+    const auto draft = room::draft_to_countersign(state_, *exam);
+    const auto admit = [&](const auto& text) {
+      return add_if_admitted(state_, stored, text, *exam);
+    };
+    if (!std::visit(admit, stored.report)) return;
+    const bool is_new = exam->reports.size() > count_before;
+    if (!exam->parent || exam->purpose == Purpose::replacement) {
+      for_hospitals.push_back(is_new && !exam->regions.empty() ? with_newest_text(stored, *exam)
+                                                               : stored);
+    } else if (is_new) {
+      add_to_parent(stored, *exam, draft);
+    }
+  }
+
+  void add_to_parent(FileReport stored, const Exam& child, const std::optional<Report>& draft) {
+    Exam* parent = copy_of(child.parent);
+    if (!parent) return;
+    Report text = child.reports.back();
+    const auto* sign = std::get_if<Sign>(&stored.report);
+    if (child.purpose == Purpose::region && room::is_split(state_, *parent)) {
+      room::store_region_text(state_, *parent, room::region_text_of(state_, child, text));
+      text.kind = ReportKind::preliminary;
+      parent->reports.push_back(room::whole_report(state_, *parent, text));
+    } else if (sign && draft && sign->countersigns == draft->index && is_version(text.kind)) {
+      text.kind = draft->kind;
+      parent->reports.push_back(room::with_regions(state_, *parent, text, draft->author));
+      if (text.kind != ReportKind::final_)
+        stored.report = ReviseReport{{}, text.id, text.kind, {}, {}, true};
+    } else {
+      return;
+    }
+    for_hospitals.push_back(with_newest_text(std::move(stored), *parent));
+  }
+
+  static FileReport with_newest_text(FileReport stored, const Exam& exam) {
+    const auto replace = [&](auto& command) {
+      command.exam = exam.id;
+      command.text = exam.reports.back().text;
+      command.critical = exam.reports.back().critical;
+    };
+    std::visit(replace, stored.report);
+    return stored;
+  }
+
+  const room::State& state_;
+};
+
+replies::StoredExam stored_exam(const View& v, const Exam& committed, Exam& copy) {
+  copy.held_texts.clear();
+  const replies::ExamDetail all = exam_detail(v, copy);
+  return {all.exam, {all.reports.begin() + std::ssize(committed.reports), all.reports.end()}};
 }
 
 }  // namespace
 
 std::vector<FileReport> admitted_reports(const room::State& state,
                                          const std::vector<FileReport>& stored) {
-  std::map<ExamId, Exam> copies;
-  std::vector<FileReport> admitted;
-  for (const FileReport& one : stored) {
-    const Exam* exam = state.exams().find(exam_of(one));
-    if (!exam || (exam->parent && exam->purpose != Purpose::replacement)) continue;
-    Exam& copy = copies.try_emplace(exam->id, *exam).first->second;
-    const auto add = [&](const auto& text) { return add_if_admitted(state, one, text, copy); };
-    if (std::visit(add, one.report)) admitted.push_back(one);
-  }
-  return admitted;
+  return StoredTexts(state, stored).for_hospitals;
 }
 
 replies::StoredExams stored_exams(const View& v, const std::string& name, std::string_view reason,
                                   const Viewer& viewer, std::vector<AuditedExam>& shown) {
-  std::set<ExamId> ids;
-  if (name.empty()) {
-    reason = {};
-    for (const FileReport& stored : v.kept) ids.insert(exam_of(stored));
-  } else if (const Exam* named = find_named(v, name, viewer.only_hospital())) {
-    ids.insert(named->id);
-  }
+  const Exam* named = name.empty() ? nullptr : find_named(v, name, viewer.only_hospital());
+  if (name.empty()) reason = {};
+  StoredTexts texts(v.state, v.kept);
   replies::StoredExams reply;
-  for (const ExamId id : ids) {
+  for (auto& [id, copy] : texts.copies) {
     const Exam* exam = v.state.exams().find(id);
-    if (!exam || room::disclosure_of(viewer, *exam, v.state, reason) != Disclosure::clinical)
-      continue;
-    replies::StoredExam row = stored_exam(v, *exam);
+    if (!name.empty() && (!named || named->id != id)) continue;
+    if (room::disclosure_of(viewer, *exam, v.state, reason) != Disclosure::clinical) continue;
+    replies::StoredExam row = stored_exam(v, *exam, copy);
     if (row.reports.empty()) continue;
     shown.push_back(audited(*exam));
     reply.exams.push_back(std::move(row));

@@ -8,7 +8,8 @@
 
 namespace vigie::views {
 
-/// Those that the room, as this centre knows it, would send to the hospital's system.
+/// Those that the room, as this centre knows it, would send to the hospital's system. A region or a
+/// countersignature is given as its parent's text.
 std::vector<FileReport> admitted_reports(const room::State& state,
                                          const std::vector<FileReport>& stored);
 

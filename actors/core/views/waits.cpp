@@ -69,7 +69,9 @@ FedTime requested_since(const Exam& exam) {
 
 /// The duty head's own remedy does not page them at once. An expired offer changes nothing.
 FedTime queued_since(const Exam& exam) {
-  return latest_event(exam, {EventKind::read_taken_over, EventKind::exam_resumed}, exam.ready_at);
+  return latest_event(
+      exam, {EventKind::read_taken_over, EventKind::report_returned, EventKind::exam_resumed},
+      exam.ready_at);
 }
 
 Awaited step_of_reading(const Exam& exam) {
@@ -121,7 +123,8 @@ std::optional<Awaited> next_step(const Exam& exam) {
     case ExamState::suspended:
       return step_of_reading(exam);
     case ExamState::preliminary:
-      return Awaited{WaitKind::final_report, exam.state_since};
+      return Awaited{exam.submission.since ? WaitKind::colleague : WaitKind::final_report,
+                     exam.state_since};
     case ExamState::held:
       return step_of_hold(exam);
     case ExamState::validated:
@@ -261,7 +264,7 @@ FedTime newest_cause(const Exam& exam, const Awaited& awaited) {
       return latest_event(
           exam,
           {EventKind::report_validated, EventKind::report_revised, EventKind::report_preliminary,
-           EventKind::report_held, EventKind::report_late},
+           EventKind::report_held, EventKind::report_late, EventKind::critical_raised},
           awaited.since);
     default:
       return awaited.since;

@@ -19,6 +19,7 @@ WAIT(transfer, duty_head, unclaimed, exam_waits, "read_here", "Its transfer from
 WAIT(reader, duty_head, queued, exam_waits, "direct pin", "A reader to accept it")
 WAIT(report, reader, reading, reading_waits, "sign resume take_over", "A first result, written or phoned")
 WAIT(final_report, reader, finishing, reading_waits, "sign take_over", "The signature, after a first result")
+WAIT(colleague, duty_head, finishing, reading_waits, "take_over", "The review or the region that a signed text needs")
 WAIT(delivery, requester, delivering, call_waits, "tell_result resend_report", "The hospital to acknowledge or open the report")
 WAIT(filing, support, until_closing, none, "resend_report", "The feed to accept a result that is known, or is being phoned")
 WAIT(revision, reader, until_closing, none, "revise_report", "A new version of a reopened report")
@@ -62,4 +63,5 @@ TASK_WAIT(unapproved_scan, task_waits, "close_task", "A call about a scan that w
 TASK_WAIT(unsent_revision, reading_waits, "revise_report close_task", "A held text to be reviewed and sent")
 TASK_WAIT(wrong_chart, call_waits, "close_task", "A call to remove a report from another chart")
 TASK_WAIT(ai_result, task_waits, "close_task", "A check of an AI result")
+TASK_WAIT(unread_answer, none, "revise_report close_task", "A colleague's review or opinion to be read")
 #undef TASK_WAIT

@@ -7,6 +7,8 @@
 
 #include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/reports.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
+#include "actors/core/views/readings_view.hpp"
 #include "actors/core/views/waits.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/base/limits.hpp"
@@ -101,11 +103,25 @@ std::vector<CallItem> results_to_say(const Exam& exam, Extent extent) {
   return items;
 }
 
+/// The critical findings that the report does not have come first.
+void add_findings_to_say(const View& v, const Exam& exam, Extent extent,
+                         std::vector<CallItem>& items) {
+  for (const replies::CriticalMarkRow& mark : mark_rows(v, exam)) {
+    if (mark.settled || mark.text.empty()) continue;
+    const std::string text = mark.author +
+                             (mark.outdated ? ", AVANT UNE MODIFICATION DE LA DEMANDE : " : " : ") +
+                             mark.text;
+    items.insert(items.begin(), {CallSubject::finding, Role::requester,
+                                 extent == Extent::details ? text : shortened_report(text)});
+  }
+}
+
 void add_call(const View& v, const Exam& exam, Extent extent, replies::TaskRow& task) {
   if (task.task == TaskKind::call_technologist) {
     task.say = instructions_to_say(v, exam);
   } else if (room::is_result_call(task.task)) {
     task.say = results_to_say(exam, extent);
+    add_findings_to_say(v, exam, extent, task.say);
   } else {
     return;
   }
@@ -116,11 +132,13 @@ void add_call(const View& v, const Exam& exam, Extent extent, replies::TaskRow& 
 replies::CriticalRow critical_row(const View& v, const Exam& exam) {
   replies::CriticalRow row{exam.critical, number_to_call(v, exam, Role::requester),
                            !has(exam.flags, ExamFlag::critical)};
+  row.marks = mark_rows(v, exam);
   if (!row.settled) return row;
   FedTime raised_at, acked_at;
   for (const Report& report : exam.reports) {
     if (!report.critical.empty() && report.kind != ReportKind::late) raised_at = report.at;
   }
+  if (!exam.critical_marks.empty()) raised_at = exam.critical_marks.back().at;
   for (const TimelineItem& item : exam.timeline) {
     if (static_cast<EventKind>(item.event) != EventKind::critical_acked || item.at < raised_at)
       continue;
@@ -139,16 +157,36 @@ replies::CriticalRow critical_row(const View& v, const Exam& exam) {
   return row;
 }
 
-/// A correction or a withdrawal can remove the finding. The doctor may have read it by then, so an
-/// unsettled one still needs its call.
-void add_critical_result(const View& v, const Exam& exam, replies::ExamRow& row) {
-  if (exam.critical.empty()) return;
-  const auto replaces = [](const Report& report) { return report.kind >= ReportKind::correction; };
-  const bool is_removed =
-      std::ranges::any_of(exam.reports, replaces) && room::critical_mark(exam).empty();
-  if (is_removed && !has(exam.flags, ExamFlag::critical)) return;
-  row.critical_result = critical_row(v, exam);
-  if (is_removed) row.critical_result->finding += " (RETIRÉ DEPUIS : lire la dernière version)";
+/// A correction, a withdrawal or a reviewer has removed the mark, and no other doctor's mark
+/// stands.
+bool is_finding_removed(const Exam& exam, const replies::CriticalRow& line) {
+  const auto is_outside_report = [](const replies::CriticalMarkRow& mark) {
+    return !mark.text.empty() && !mark.outdated;
+  };
+  if (!room::critical_mark(exam).empty() || std::ranges::any_of(line.marks, is_outside_report))
+    return false;
+  const LogIndex raised =
+      exam.critical_marks.empty() ? LogIndex{} : exam.critical_marks.back().index;
+  return std::ranges::any_of(exam.reports, [&](const Report& report) {
+    const bool replaces_marked_draft =
+        std::ranges::any_of(exam.countersignatures, [&](const auto& one) {
+          return one.report == report.id && !one.draft.critical.empty() && report.critical.empty();
+        });
+    return report.index >= raised &&
+           (report.kind >= ReportKind::correction || replaces_marked_draft);
+  });
+}
+
+/// The doctor may have read a finding before it was removed, so an unsettled one still needs its
+/// call.
+void add_critical_result(const View& v, const Exam& reading, replies::ExamRow& row) {
+  if (reading.critical.empty()) return;
+  const Exam& exam = room::marked_exam(v.state, reading);
+  replies::CriticalRow line = critical_row(v, exam);
+  const bool is_removed = is_finding_removed(exam, line);
+  if (is_removed && line.settled) return;
+  if (is_removed) line.finding += " (RETIRÉ DEPUIS : lire la dernière version)";
+  row.critical_result = std::move(line);
 }
 
 bool concerns(const Wait& wait, WaitStage stage, Role role) {

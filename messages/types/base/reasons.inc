@@ -225,12 +225,6 @@ REASON(152, report_withdrawn,
        "the report is withdrawn: only a correction with the whole text can follow",
        "le compte rendu est retiré : seule une rectification complète peut le remplacer")
 REASON(153, no_images, "the exam has no image to read", "l'examen n'a aucune image à lire")
-REASON(159, deferral_length, "this exam's waits can be deferred by 1 to %1 minutes",
-       "pour cet examen, le report est de 1 à %1 minutes")
-REASON(160, no_such_wait, "the exam has no wait named %1",
-       "l'examen n'a pas d'attente nommée %1")
-REASON(161, callee_size, "say who answered the call, in 1 to 128 bytes",
-       "indiquez qui a répondu, en 1 à 128 octets")
 REASON(154, no_radiation, "this modality has no radiation dose",
        "cette modalité n'a pas de dose de rayonnement")
 REASON(155, dose_only, "the dose is recorded, and the exam still waits for its images",
@@ -242,6 +236,25 @@ REASON(157, reading_continues, "the exam has no valid report, so its new reading
 REASON(158, needs_level_11,
        "%1 needs level 11, and the level is %2: upgrade every node, then check `vigie level`",
        "%1 demande le niveau 11, et le niveau est %2 : mettez tous les nœuds à jour")
+REASON(159, deferral_length, "this exam's waits can be deferred by 1 to %1 minutes",
+       "pour cet examen, le report est de 1 à %1 minutes")
+REASON(160, no_such_wait, "the exam has no wait named %1",
+       "l'examen n'a pas d'attente nommée %1")
+REASON(161, callee_size, "say who answered the call, in 1 to 128 bytes",
+       "indiquez qui a répondu, en 1 à 128 octets")
+REASON(162, deferred_before, "a reader can defer a wait only once: ask the duty head",
+       "un lecteur ne reporte une alerte qu'une fois : demandez au chef de garde")
+REASON(163, newer_result,
+       "the call is recorded, but there is another result to phone: open the exam again",
+       "l'appel est noté, mais un autre résultat reste à téléphoner : rouvrez l'examen")
+REASON(164, reviewed_text_changed,
+       "the text under review has changed, so yours was not sent: read it, then sign again",
+       "le texte à relire a changé, le vôtre est NON ENVOYÉ : relisez-le, puis signez de nouveau")
+REASON(165, cannot_countersign,
+       "this exam has no text that can be countersigned now: sign yours as an ordinary answer",
+       "cet examen n'a pas de texte à contresigner pour l'instant : signez le vôtre comme un avis")
+REASON(166, countersigned, "a reviewer has edited and signed this report",
+       "un senior a modifié et signé ce compte rendu")
 // Why a client left a node.
 REASON(90, no_answer, "no answer; is the node up, and this key in the directory?",
        "pas de réponse ; le nœud tourne-t-il, cette clé est-elle dans l'annuaire ?")

@@ -10,7 +10,9 @@ template <class Enum, class Bits = std::uint16_t>
 struct Set {
   Bits bits = 0;
   constexpr bool contains(Enum e) const { return (bits >> static_cast<unsigned>(e)) & 1u; }
-  constexpr void add(Enum e) { bits = static_cast<Bits>(bits | (1u << static_cast<unsigned>(e))); }
+  constexpr void add(Enum e) {
+    bits = static_cast<Bits>(bits | (std::uint64_t{1} << static_cast<unsigned>(e)));
+  }
   template <class... Enums>
   static constexpr Set of(Enums... es) {
     Set set;

@@ -203,6 +203,11 @@ struct Sign {
   std::string text;
   std::string critical = {};   ///< coded finding that the hospital must acknowledge; empty: none
   std::uint32_t revision = 0;  ///< Stops::revision() as its author saw it; 0: not stated; level 11
+  /// The exam's `result_index` when its author was shown the colleagues' answers; level 12.
+  LogIndex seen = {};
+  /// On a review: the text becomes the reviewed exam's report. It is the `countersign.index` that
+  /// the reviewer was shown; level 12.
+  LogIndex countersigns = {};
   bool operator==(const Sign&) const = default;
 };
 /// The reader's choice about a LATE report of another (T16b).

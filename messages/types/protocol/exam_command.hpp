@@ -173,8 +173,9 @@ struct WantImages {
 /// T25: a result was told by word of mouth.
 struct TellResult {
   ExamId exam;
-  std::string to;    ///< function of who was told
-  std::string text;  ///< a paragraph; never a patient's data
+  std::string to;      ///< function of who was told
+  std::string text;    ///< a paragraph; never a patient's data
+  LogIndex seen = {};  ///< the exam's `result_index` as it was shown; 0: not stated
   bool operator==(const TellResult&) const = default;
 };
 /// One more reading of an exam, by another reader: a child with a life of its own.
@@ -198,6 +199,7 @@ struct ReviseReport {
   /// From level 10 on, a correction without `critical` keeps the report's mark unless this is set.
   bool drops_critical = false;
   std::uint32_t revision = 0;  ///< as in Sign; ignored for a withdrawal
+  LogIndex seen = {};          ///< as in Sign
   bool operator==(const ReviseReport&) const = default;
 };
 /// Makes deliveries pending again. Later versions follow the one that is sent again, so that the

@@ -11,7 +11,7 @@ namespace vigie {
 bool ReaderState::operator==(const ReaderState& other) const {
   const auto values = [](const ReaderState& x) {
     return std::tie(x.session, x.person, x.site, x.mode, x.accept, x.off_duty, x.is_in_contact,
-                    x.awaits_review, x.set_aside, x.lease);
+                    x.awaits_review, x.set_aside, x.lease, x.is_submitted);
   };
   return values(*this) == values(other) &&
          (card == other.card || (card && other.card && *card == *other.card));

@@ -32,6 +32,8 @@ struct ReaderState {
   bool awaits_review = false;  ///< a colleague must read it before its report can be final
   ExamId set_aside;            ///< for a P0
   Millis lease;                ///< the length that a renewal grants now
+  /// The reader has signed the card's exam and is free: the next offer replaces the card.
+  bool is_submitted = false;
 
   ExamId exam() const { return card ? card->exam : ExamId{}; }
   bool is_offered() const { return card && card->state == ExamState::offered; }

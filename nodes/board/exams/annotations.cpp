@@ -50,6 +50,7 @@ void add_labels(replies::ExamDetail& exam) {
   const auto label_report = [&exam](replies::ReportRow& report) {
     report.parts = presentation::report_parts(report.text);
     report.changes = presentation::report_changes(exam, report);
+    if (!report.draft.empty()) report.draft_changes = presentation::draft_changes(report);
     std::string standing = presentation::report_standing(exam, report);
     if (standing != report.extras.name("kind", report.kind)) report.standing = std::move(standing);
   };

@@ -191,7 +191,8 @@ Result<TypedReport> typed_report(const Json& body) {
       !std::all_of(templates.begin(), templates.end(), is_text)) {
     return bad_value("templates: at most 8 strings of 32 KiB");
   }
-  return TypedReport{body["text"].get<std::string>(), body.value("kind", Json()) == "correction",
+  const Json kind = body.value("kind", Json());
+  return TypedReport{body["text"].get<std::string>(), kind == "correction" || kind == "countersign",
                      templates.get<std::vector<std::string>>()};
 }
 
@@ -204,6 +205,7 @@ WebAnswer read_back_answer(const WebRequest& request, const RecentExams::Entry& 
                 {"altered", review->text != typed.text},
                 {"warnings", Json::array()},
                 {"unfilled_fields", review->unfilled_fields}};
+  if (exam.file.seen) reply["seen"] = exam.file.seen.value;
   for (const auto& [code, text] : review->questions) {
     reply["warnings"].push_back(code);
     reply["questions"][std::string(code)] = text.in(language_of(request));

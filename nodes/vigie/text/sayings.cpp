@@ -51,6 +51,7 @@ constexpr TypedWord typed_words[] = {
     {"unsent_revision", "non-envoye"},
     {"wrong_chart", "dossier"},
     {"ai_result", "ia"},
+    {"unread_answer", "avis-non-lu"},
     // The waits that are not tasks.
     {"order", "annonce"},
     {"regulator", "regulation"},

@@ -143,6 +143,8 @@ ExamId create_child(Context& ctx, const Arrival& arrival) {
   if (is_listed) ctx.state.edit_exam(parent->id).children.push_back(id);
   Exam& child = ctx.state.edit_exam(id);
   if (is_open(child) && !is_needed) cancel_exam(ctx, child, "parent");
+  if (!is_listed && std::exchange(child.is_answer_unread, false))
+    open_conflict(ctx, child, "avis non lu, rendu en autonomie");
   return id;
 }
 

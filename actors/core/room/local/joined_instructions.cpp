@@ -30,7 +30,7 @@ bool is_pending_withdrawal(const Instruction& one) { return one.is_pending() && 
 /// If the two rooms gave different protocols, this room's stands, and the duty head has a conflict.
 /// A withdrawn injection is phoned meanwhile.
 bool applies_here(const Context& ctx, const Exam& exam, const Instruction& theirs) {
-  if (theirs.message)
+  if (theirs.kind == InstructionKind::message)
     return std::ranges::count(exam.messages, theirs.message, &ExamMessage::id) > 0;
   if (theirs.kind != InstructionKind::protocol || is_pending_withdrawal(theirs)) return true;
   return theirs.text == protocol_text(ctx.directory(), exam);

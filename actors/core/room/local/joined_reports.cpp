@@ -10,6 +10,7 @@
 #include "actors/core/room/rules/notices.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 #include "actors/core/room/rules/reports.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
 
 namespace vigie::room {
 namespace {
@@ -133,6 +134,9 @@ void join_report_acks(Context& ctx, Exam& exam, const Exam& local) {
   if (!newest || report_at(exam, newest) != report_at(local, newest)) return;
   if (!local.open_by) exam.open_by = {};
   if (!is_acked || local.critical != exam.critical) return;
+  const bool has_other_mark = !local.critical_marks.empty() &&
+                              !std::ranges::all_of(exam.critical_marks, &CriticalMark::is_settled);
+  if (has_other_mark) return;
   set_flag(exam, ExamFlag::critical, false);
   close_task(ctx, exam, TaskKind::critical_result);
 }
@@ -145,6 +149,8 @@ void join_reports(Context& ctx, Exam& exam, const Arrival& arrival) {
     if (is_open(exam)) cancel_exam(ctx, exam, "parent");  // its text comes with its parent
     return;
   }
+  join_marks(ctx, exam, local);
+  if (!local.countersignatures.empty()) exam.countersignatures = local.countersignatures;
   for (const Report& original : local.reports) {
     if (arrival.has_brought(original.id) || ctx.state.parked().find(original.id)) continue;
     Report report = original;
@@ -172,6 +178,7 @@ void join_reports(Context& ctx, Exam& exam, const Arrival& arrival) {
     text.index = ctx.index;
     hold_text(exam, std::move(text));
   }
+  join_regions(ctx, exam, local);
   join_report_acks(ctx, exam, local);
   join_change_ack(ctx, exam, arrival);
 }

@@ -55,6 +55,9 @@ Exam& insert_copy(Context& ctx, Exam exam, const OrderRecord& order) {
   exam.reading_site = {};
   exam.excluded.clear();
   exam.critical.clear();
+  exam.critical_marks.clear();
+  exam.countersignatures.clear();
+  std::erase_if(exam.regions, [](const RegionText& one) { return !one.reading; });
   exam.cancel_asked_at = {};
   std::erase_if(exam.tasks, [&](const Task& task) {
     const bool is_review =

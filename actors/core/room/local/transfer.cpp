@@ -73,6 +73,8 @@ void detach_from_room(const Context& ctx, Exam& exam) {
   exam.reserved_for = {};
   exam.epoch = ctx.epoch();
   exam.children.clear();
+  exam.has_open_child = false;
+  exam.submission = {};
   set_flag(exam, ExamFlag::centre_lost, false);
   std::erase_if(exam.tasks, [](const Task& task) {
     return task.kind == TaskKind::phone_hospital || task.kind == TaskKind::study_identity ||
@@ -81,6 +83,8 @@ void detach_from_room(const Context& ctx, Exam& exam) {
   for (TimelineItem& item : exam.timeline) item.index = ctx.index;
   for (Report& report : exam.reports) report.index = ctx.index;
   for (Report& text : exam.held_texts) text.index = ctx.index;
+  for (RegionText& region : exam.regions) region.text.index = ctx.index;
+  for (CriticalMark& mark : exam.critical_marks) mark.index = ctx.index;
   for (Decision& decision : exam.decisions) decision.index = ctx.index;
   for (Study& study : exam.imaging.studies) study.changed = ctx.index;
 }

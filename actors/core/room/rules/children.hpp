@@ -25,6 +25,7 @@ void child_was_read(Context& ctx, Exam& child);
 /// True if its report was withdrawn, and no reading that replaces it is under way.
 bool needs_replacement(const State& state, const Exam& parent);
 
+bool is_supervised(const State& state, const Exam& exam, PersonId reader);
 /// The stored texts that a review of `parent` is shown.
 std::vector<const Report*> texts_to_review(const Exam& parent);
 /// True if `signer` is supervised, and no autonomous reader has reviewed `report`.

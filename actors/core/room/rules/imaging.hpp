@@ -134,7 +134,8 @@ void list_stray_results(Context& ctx, EstablishmentId hospital);
 void review_results(Context& ctx, Exam& exam);
 /// Before the reports of a local exam are joined: adds its results.
 void join_results(Context& ctx, Exam& exam, const Exam& local);
-/// As owner_of(), but ai_result passes to the reader with the first report.
+/// As owner_of(), but ai_result passes to the reader with the first report, and unread_answer is
+/// for the role that asked.
 Role task_owner(const Exam& exam, TaskKind kind);
 /// Before a study is linked to a further exam: gives that exam the results that have arrived.
 void share_results(Context& ctx, const Exam& exam, const std::string& uid);

@@ -297,5 +297,15 @@ constexpr bool phones_every_missing_report(Level level) { return level >= Level{
 constexpr bool settles_critical_by_call(Level level) { return level >= Level{12}; }
 /// A protocol can be revised while a reader waits for more images (T8).
 constexpr bool revises_for_more_images(Level level) { return level >= Level{12}; }
+/// A region's text joins its parent's report (T59).
+constexpr bool joins_regions(Level level) { return level >= Level{12}; }
+/// A reader whose signed text waits for a colleague is free, and a reviewer can countersign (T60).
+constexpr bool frees_waiting_author(Level level) { return level >= Level{12}; }
+/// A critical mark on any text is raised on the exam that the hospital sees (T61).
+constexpr bool raises_every_mark(Level level) { return level >= Level{12}; }
+/// A colleague's answer is shown to the person who needs it, or opens a task (T62).
+constexpr bool tracks_answers(Level level) { return level >= Level{12}; }
+/// For a child, the paediatric skill is preferred like any other, and no longer required.
+constexpr bool prefers_paediatric_reader(Level level) { return level >= Level{12}; }
 
 }  // namespace vigie::room::levels

@@ -22,6 +22,10 @@ Admission admission_of(const Attempt& ctx, const Exam& exam, const Report& repor
                        std::uint32_t revision = 0);
 /// Carries that decision out. The text is stored in every case.
 Answer admit_report(Context& ctx, Exam& exam, Report report, std::uint32_t revision = 0);
+/// Stores a text that its author must look at again, and returns the reply that says why.
+Answer hold_unsent(Context& ctx, Exam& exam, Report text, Errc code, Reason reason);
+/// Replaces the preliminary report and delivers it. The exam's state does not change.
+void send_preliminary(Context& ctx, Exam& exam, Report report);
 /// The sender has the exam under that epoch.
 bool holds(const Attempt& ctx, const Exam& exam, const Epoch& epoch);
 /// With limits::reports_per_exam texts, these fit into an archive record.
@@ -33,7 +37,9 @@ void hold_text(Exam& exam, Report text);
 Report make_report(const Context& ctx, ReportId id, const Epoch& epoch, const std::string& text);
 /// That of the newest whole text, or of an addendum to it; empty: none.
 std::string critical_mark(const Exam& exam);
-/// That person has signed a version of the exam's report.
+/// Another version fits into the exam's record.
+bool has_space_for_text(const Exam& exam);
+/// That person has signed a version of the exam's report, one of its regions, or its draft.
 bool is_author(const Exam& exam, PersonId person);
 
 // rules/reporting/versions.cpp

@@ -54,6 +54,22 @@ template <class F, Is<Deferral> T>
 void fields(F&& f, T& x) {
   f(x.wait, x.urgency, x.by, x.at, x.until, x.reason);
 }
+template <class F, Is<RegionText> T>
+void fields(F&& f, T& x) {
+  f(x.reading, x.region, x.text, x.text.revision, x.edited_by, x.awaits_review);
+}
+template <class F, Is<Submission> T>
+void fields(F&& f, T& x) {
+  f(x.since, x.needs_author);
+}
+template <class F, Is<Countersignature> T>
+void fields(F&& f, T& x) {
+  f(x.report, x.draft, x.draft.revision);
+}
+template <class F, Is<CriticalMark> T>
+void fields(F&& f, T& x) {
+  f(x.finding, x.text, x.author, x.purpose, x.index, x.at, x.revision, x.is_settled);
+}
 template <class F, Is<PartyIdentity> T>
 void fields(F&& f, T& x) {
   f(x.kind, x.id, x.name, x.number, x.display_name, x.phone, x.address, x.zone, x.feed);
@@ -356,7 +372,9 @@ void fields_and_tails(F& f, T& x) {
   // Append a new member here.
   f.tails(level_9, x.local, x.stops, revisions, x.unlinked_studies, held, ledger,
           x.possible_findings, priors, findings, x.late_text, x.checklist, x.awaits_feed,
-          x.instructions_issued, x.to_hospital, x.deferrals);
+          x.instructions_issued, x.to_hospital, x.deferrals, x.lifted_hold, x.critical_marks,
+          x.has_open_child, x.answer_for, x.is_answer_unread, x.submission, x.regions,
+          x.countersignatures);
 }
 
 }  // namespace

@@ -392,7 +392,7 @@ constexpr PartyKind last_of(PartyKind) { return PartyKind::centre; }
 constexpr Modality last_of(Modality) { return Modality::other; }
 constexpr Region last_of(Region) { return Region::whole_body; }
 constexpr Side last_of(Side) { return Side::both; }
-constexpr InstructionKind last_of(InstructionKind) { return InstructionKind::more_images; }
+constexpr InstructionKind last_of(InstructionKind) { return InstructionKind::second_opinion; }
 constexpr ReceivedVia last_of(ReceivedVia) { return ReceivedVia::phoned; }
 constexpr Injection last_of(Injection) { return Injection::yes; }
 constexpr CheckAnswer last_of(CheckAnswer) { return CheckAnswer::unknown; }

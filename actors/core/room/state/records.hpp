@@ -50,6 +50,7 @@ struct Session {
   std::vector<Remembered> answers;  ///< ring of limits::answers_remembered, by request number
   bool missed_offer = false;        ///< the reader is away because an offer expired; level 10
   bool is_set_away = false;         ///< by the duty head or the site lead; level 11
+  ExamId submitted = {};            ///< shown to the reader until their next exam (T60); level 12
 };
 template <class F, Is<Session> T>
 void scalar_fields(F&& f, T& x) {
@@ -61,7 +62,7 @@ template <class F, Is<Session> T>
 void fields(F&& f, T& x) {
   scalar_fields(f, x);
   f(x.answers);
-  f.tails(x.missed_offer, x.is_set_away);
+  f.tails(x.missed_offer, x.is_set_away, x.submitted);
 }
 /// What a session adds to the digest: its answers count through their chained hash.
 struct SessionInDigest {
@@ -70,7 +71,7 @@ struct SessionInDigest {
 template <class F, Is<SessionInDigest> T>
 void fields(F&& f, T& x) {
   scalar_fields(f, x.session);
-  f.tails(x.session.missed_offer, x.session.is_set_away);
+  f.tails(x.session.missed_offer, x.session.is_set_away, x.session.submitted);
 }
 inline SessionInDigest record_in_digest(const Session& x) { return {x}; }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "actors/core/room/rules/levels.hpp"
 #include "actors/core/room/state/savepoint.hpp"
 #include "messages/types/base/limits.hpp"
 #include "messages/types/exam_number.hpp"
@@ -411,6 +412,7 @@ State::SiteNow State::now_of(SiteId site) const {
 void State::bring_up_to_date(routing::ReaderView& view, const SiteNow& door,
                              const SiteNow& site) const {
   view.reachable = door.is_reachable;
+  view.may_read_children = levels::prefers_paediatric_reader(scalars_.level);
   view.utc = utc();
   view.site_busy_percent = site.busy_percent;
   view.site_degraded = site.is_degraded;

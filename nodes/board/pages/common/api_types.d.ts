@@ -741,7 +741,7 @@ export type Event = {
 };
 
 /** Unused numbers are reserved. An unknown kind reads as `none`: skip the event, but advance the cursor. */
-export type EventKind = "" | "RequestSubmitted" | "RequestRepeated" | "RequestAmended" | "RequestRefusedByRule" | "ExamCancelled" | "RegulationClaimed" | "RegulationReleased" | "RegulationOverdue" | "InfoRequested" | "InfoProvided" | "InfoOverdue" | "ProtocolAssigned" | "ExamRefused" | "AcquisitionStarted" | "ImagesProgress" | "ImagesMissing" | "ImagesStalled" | "ImagesAdded" | "ExamReady" | "ExamRelaxed" | "ExamWithoutReader" | "ReadOffered" | "ReadAccepted" | "ReadDeclined" | "OfferExpired" | "OfferWithdrawn" | "ReadReleased" | "LeaseExpired" | "ReportPreliminary" | "ReportValidated" | "ReportLate" | "LateSettled" | "DeliveryOwed" | "DeliveryAcked" | "DeliveryFailed" | "ExamDelivered" | "ExamClosed" | "Reserved38" | "Reserved39" | "SessionAttached" | "SessionEnded" | "ReaderChanged" | "SiteUnreachable" | "SiteReachable" | "DirectoryApplied" | "LevelSet" | "ClockCorrected" | "ProtocolRevised" | "ProtocolAcked" | "UrgencySet" | "ExamHeld" | "ExamResumed" | "ReadSuspended" | "ImagesWanted" | "ReadTakenOver" | "ExamDirected" | "ExamPinned" | "CancelAsked" | "CancelRefused" | "ResultTold" | "ReportRevised" | "CriticalAcked" | "TaskOpened" | "TaskClosed" | "TaskOverdue" | "OrderLinked" | "ReadAsked" | "ChildRead" | "ReportOverdue" | "DutyTaken" | "DutyOffered" | "DutyLost" | "ExamHandedOver" | "AiReceived" | "SiteSet" | "OverflowOpened" | "OverflowClosed" | "ShiftSet" | "ShiftMissed" | "ExamBypassed" | "ExamReopened" | "SetAsideAsked" | "ProcedureChanged" | "ChangeAcked" | "ResendAsked" | "MessagePosted" | "MessageWaiting" | "MessagesRead" | "AcquisitionReported" | "StudyLinked" | "StudyUnlinked" | "StudyGone" | "StudyDismissed" | "PriorFound" | "ImagesUnrequested" | "StudiesChanged" | "DoseRecorded" | "ExamCopied" | "ExamMoved" | "ExamImported" | "ExamRemoved" | "ReadTwice" | "MessageRefused" | "OrderUpdated" | "WarningReceived" | "OrderRefused" | "RefusalsChanged" | "ResendNeeded" | "ResendConfirmed" | "ReportHeld" | "ReportOpened" | "TextReceived" | "InstructionsReceived" | "WaitDeferred" | "AiResultReceived";
+export type EventKind = "" | "RequestSubmitted" | "RequestRepeated" | "RequestAmended" | "RequestRefusedByRule" | "ExamCancelled" | "RegulationClaimed" | "RegulationReleased" | "RegulationOverdue" | "InfoRequested" | "InfoProvided" | "InfoOverdue" | "ProtocolAssigned" | "ExamRefused" | "AcquisitionStarted" | "ImagesProgress" | "ImagesMissing" | "ImagesStalled" | "ImagesAdded" | "ExamReady" | "ExamRelaxed" | "ExamWithoutReader" | "ReadOffered" | "ReadAccepted" | "ReadDeclined" | "OfferExpired" | "OfferWithdrawn" | "ReadReleased" | "LeaseExpired" | "ReportPreliminary" | "ReportValidated" | "ReportLate" | "LateSettled" | "DeliveryOwed" | "DeliveryAcked" | "DeliveryFailed" | "ExamDelivered" | "ExamClosed" | "Reserved38" | "Reserved39" | "SessionAttached" | "SessionEnded" | "ReaderChanged" | "SiteUnreachable" | "SiteReachable" | "DirectoryApplied" | "LevelSet" | "ClockCorrected" | "ProtocolRevised" | "ProtocolAcked" | "UrgencySet" | "ExamHeld" | "ExamResumed" | "ReadSuspended" | "ImagesWanted" | "ReadTakenOver" | "ExamDirected" | "ExamPinned" | "CancelAsked" | "CancelRefused" | "ResultTold" | "ReportRevised" | "CriticalAcked" | "TaskOpened" | "TaskClosed" | "TaskOverdue" | "OrderLinked" | "ReadAsked" | "ChildRead" | "ReportOverdue" | "DutyTaken" | "DutyOffered" | "DutyLost" | "ExamHandedOver" | "AiReceived" | "SiteSet" | "OverflowOpened" | "OverflowClosed" | "ShiftSet" | "ShiftMissed" | "ExamBypassed" | "ExamReopened" | "SetAsideAsked" | "ProcedureChanged" | "ChangeAcked" | "ResendAsked" | "MessagePosted" | "MessageWaiting" | "MessagesRead" | "AcquisitionReported" | "StudyLinked" | "StudyUnlinked" | "StudyGone" | "StudyDismissed" | "PriorFound" | "ImagesUnrequested" | "StudiesChanged" | "DoseRecorded" | "ExamCopied" | "ExamMoved" | "ExamImported" | "ExamRemoved" | "ReadTwice" | "MessageRefused" | "OrderUpdated" | "WarningReceived" | "OrderRefused" | "RefusalsChanged" | "ResendNeeded" | "ResendConfirmed" | "ReportHeld" | "ReportOpened" | "TextReceived" | "InstructionsReceived" | "WaitDeferred" | "ReportReturned" | "CriticalRaised" | "AiResultReceived";
 
 export type Urgency = "p0" | "p1" | "p2" | "p3";
 
@@ -847,6 +847,8 @@ export type ReaderState = {
   set_aside?: ExamNumber;
   /** The length that a renewal grants now. */
   lease_ms?: string;
+  /** The reader has signed the card's exam and is free: the next offer replaces the card. */
+  is_submitted?: boolean;
   request_warnings?: RequestWarnings;
 };
 
@@ -1062,6 +1064,10 @@ export type ReportText = {
   critical?: string;
   /** From level 11 on: the exam's `revision` as the author saw it; 0: not stated. If the patient, side, procedure, modality, region or injection has changed since, the text is stored and not sent. The reply is then `stale` with the reason `request_changed`, and the reader still has the exam. */
   revision?: number;
+  /** For `sign`, from level 12 on: the exam's `result_index` when the author was shown its `opinions`. An answer that they were not shown opens the task `unread_answer`. */
+  seen?: string;
+  /** For `sign` of a review, from level 12 on: the text becomes the reviewed exam's report, signed by the reviewer. Give the review's `countersign.index` as it was shown. If the text under review has changed since, the reply is `stale` with the reason `reviewed_text_changed`, and the reviewer still has the review. 0: the text is only an answer to the author. */
+  countersigns?: string;
 };
 
 /** The reader's decision on another reader's late report. */
@@ -1579,6 +1585,8 @@ export type TellResult = {
   to?: string;
   /** Without patient data. At most `details`; 128 bytes below level 10. */
   text?: string;
+  /** From level 12 on: the exam's `result_index` as the caller saw it. A newer result still needs its call, and the reply is then `ok` with the reason `newer_result`. 0: the call covers every result, but a reader's call covers only their own critical marks. */
+  seen?: string;
 };
 
 /** An addendum, correction or withdrawal by the report's author; the duty head can also withdraw. It becomes the report's next version, and is delivered like the first. */
@@ -1595,6 +1603,8 @@ export type ReviseReport = {
   drops_critical?: boolean;
   /** As in ReportText; ignored for a withdrawal. */
   revision?: number;
+  /** As in ReportText. */
+  seen?: string;
 };
 
 export type ReportKind = "" | "preliminary" | "final" | "late" | "addendum" | "correction" | "withdrawal";
@@ -1609,7 +1619,7 @@ export type CloseTask = {
 };
 
 /** Something that a person must do about an exam. */
-export type TaskKind = "" | "call_technologist" | "find_patient" | "call_reader" | "critical_result" | "undelivered" | "call_hospital" | "images_after_report" | "new_report" | "hand_over" | "identity" | "review_change" | "ack_change" | "urgency_asked" | "phone_hospital" | "settle_late" | "study_identity" | "study_offered" | "study_gone" | "unread_message" | "phone_preliminary" | "review_local" | "local_conflict" | "refused_message" | "order_awaited" | "phoned_before" | "stale_exam" | "images_stalled" | "unapproved_scan" | "unsent_revision" | "wrong_chart" | "ai_result";
+export type TaskKind = "" | "call_technologist" | "find_patient" | "call_reader" | "critical_result" | "undelivered" | "call_hospital" | "images_after_report" | "new_report" | "hand_over" | "identity" | "review_change" | "ack_change" | "urgency_asked" | "phone_hospital" | "settle_late" | "study_identity" | "study_offered" | "study_gone" | "unread_message" | "phone_preliminary" | "review_local" | "local_conflict" | "refused_message" | "order_awaited" | "phoned_before" | "stale_exam" | "images_stalled" | "unapproved_scan" | "unsent_revision" | "wrong_chart" | "ai_result" | "unread_answer";
 
 /** Links an order to an exam that was requested by phone. Later messages about the order then apply to this exam. If the order has become an exam of its own, that exam is merged into this one unless it already has a protocol. */
 export type LinkOrder = {
@@ -2307,6 +2317,10 @@ export type Exam = {
   /** Instructions to the hospital, oldest first. A list's row has only the pending ones. */
   to_hospital?: Array<Instruction>;
   critical_result?: CriticalResult;
+  /** Grows with each result, answer or critical mark. Send it back as `seen`. */
+  result_index?: LogIndex;
+  /** Its reader has signed and is free, and the report waits for a colleague. */
+  submitted?: boolean;
   /** With a due wait or a pending instruction: the number to call at the hospital. */
   phone?: string;
   /** What every screen calls the exam. */
@@ -2408,6 +2422,14 @@ export type Exam = {
   establishment_id?: number;
   /** The hospital has said that all images are there, perhaps without their count. */
   images_complete?: boolean;
+  /** In an open review, from level 12 on. */
+  countersign?: Countersign;
+  /** Of a split exam. `reports` has them as one text. */
+  regions?: Array<RegionText>;
+  /** Of a split exam: the text from which a correction starts, with its addenda. */
+  whole_text?: string;
+  /** In an open further reading: the original exam's messages. Its `opinions` and AI results are those of the original exam too. */
+  parent_messages?: Array<ExamMessage>;
   request_warnings?: RequestWarnings;
 };
 
@@ -2439,7 +2461,7 @@ export type CallItem = {
 };
 
 /** A name of the label group `instruction`. */
-export type Subject = "protocol" | "hold" | "resume" | "question" | "message" | "more_images" | "report" | "correction" | "withdrawal";
+export type Subject = "protocol" | "hold" | "resume" | "question" | "message" | "more_images" | "cancellation" | "second_opinion" | "report" | "correction" | "withdrawal" | "finding";
 
 export type Wait = {
   /** A name of the label group `wait`, or a task. */
@@ -2499,6 +2521,22 @@ export type CriticalResult = {
   told: string;
   /** Empty if the time was not recorded. */
   at: Timestamp;
+  /** Oldest first; from level 12 on. */
+  marks?: Array<CriticalMark>;
+};
+
+/** One doctor's critical finding. */
+export type CriticalMark = {
+  finding: string;
+  author: DirectoryName;
+  /** Empty for a text on the exam itself. */
+  purpose: Purpose;
+  at: Timestamp;
+  settled: boolean;
+  /** Its text was written before the request changed. */
+  outdated?: boolean;
+  /** Only if the exam's report does not have it: an opinion, a review, a held or a late text. */
+  text?: string;
 };
 
 export type ExamMessage = {
@@ -2621,6 +2659,13 @@ export type Opinion = {
   /** Empty until it is signed. */
   text: string;
   at: Timestamp;
+  critical?: string;
+  /** Of a reading of one region. */
+  region?: Region;
+  /** The role that has yet to read the answer. */
+  unread_by?: Role;
+  /** The text has become the exam's report. */
+  countersigned?: boolean;
 };
 
 export type Report = {
@@ -2661,6 +2706,12 @@ export type Report = {
   parts?: Array<ReportPart>;
   /** What a correction has changed. */
   changes?: Array<ReportChange>;
+  /** Of a countersigned report: who wrote its draft. */
+  drafted_by?: DirectoryName;
+  /** That draft, if the reviewer changed it. */
+  draft?: string;
+  /** What the reviewer has changed. */
+  draft_changes?: Array<ReportChange>;
 };
 
 export type ReportPart = {
@@ -2853,6 +2904,28 @@ export type CheckAdvice = {
   protocols: Array<string>;
 };
 
+/** What a reviewer edits and signs. */
+export type Countersign = {
+  /** For `countersigns` in `sign`. */
+  index: LogIndex;
+  /** What it becomes: `final`, `addendum` or `correction`. */
+  kind: ReportKind;
+  author: DirectoryName;
+  text: string;
+  critical: string;
+};
+
+/** One author's current text in the report of a split exam. */
+export type RegionText = {
+  /** Unknown for the regions of the exam's own reader. */
+  region: Region;
+  author: DirectoryName;
+  author_id: number;
+  at: Timestamp;
+  text: string;
+  critical: string;
+};
+
 export type ExamList = {
   as_of: LogIndex;
   /** False if more than 1,000 exams match. */
@@ -2934,6 +3007,10 @@ export type ExamRow = {
   /** Instructions to the hospital, oldest first. A list's row has only the pending ones. */
   to_hospital?: Array<Instruction>;
   critical_result?: CriticalResult;
+  /** Grows with each result, answer or critical mark. Send it back as `seen`. */
+  result_index?: LogIndex;
+  /** Its reader has signed and is free, and the report waits for a colleague. */
+  submitted?: boolean;
   /** With a due wait or a pending instruction: the number to call at the hospital. */
   phone?: string;
   withheld?: Withheld;

@@ -96,6 +96,9 @@ bool is_obsolete(const Exam& exam, const Instruction& instruction) {
         return !is_open(exam);
       // The exam has gone on without it.
       return stage_of(exam) >= ExamState::ready || exam.first_image_at > instruction.at;
+    case InstructionKind::cancellation:
+    case InstructionKind::second_opinion:
+      return false;
     case InstructionKind::message:
       return instruction.to == Role::technologist && !is_open(exam) &&
              exam.state_since > instruction.at;
@@ -109,6 +112,7 @@ bool end_lifted_hold(Context& ctx, Exam& exam) {
   if (!found || exam.state == ExamState::held || is_ended_unread(exam.state)) return false;
   const Instruction hold = *found;
   std::erase(exam.to_hospital, hold);
+  if (hold.is_pending()) exam.lifted_hold = hold.number;
   // It may still be obeying an earlier hold.
   const auto resumed = static_cast<std::uint8_t>(EventKind::exam_resumed);
   const bool is_repeated = std::ranges::count(exam.timeline, resumed, &TimelineItem::event) > 1;
@@ -121,10 +125,8 @@ bool has_phoned_lifted_hold(const Attempt& ctx, const Exam& exam, const RecordCa
   const bool awaits_scan =
       exam.state == ExamState::protocolled || exam.state == ExamState::acquiring;
   if (!awaits_scan || find_instruction(exam, InstructionKind::resume)) return false;
-  const auto is_kept = [&](const Instruction& one) { return was_shown(one, call.through); };
-  const bool lacks_one =
-      before_first_instruction + std::ranges::count_if(exam.to_hospital, is_kept) < call.through;
-  return lacks_one && std::ranges::any_of(exam.timeline, [&](const TimelineItem& item) {
+  const bool was_listed = exam.lifted_hold != 0 && exam.lifted_hold <= call.through;
+  return was_listed && std::ranges::any_of(exam.timeline, [&](const TimelineItem& item) {
            return static_cast<EventKind>(item.event) == EventKind::exam_resumed &&
                   ctx.state.scalars().at - item.at <= call_length_max;
          });
@@ -158,7 +160,7 @@ void instruct_cancellation(Context& ctx, Exam& exam, const std::string& reason) 
   const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
   if (!hospital || !hospital->recipients.empty() || stage_of(exam) != ExamState::protocolled)
     return;
-  instruct(ctx, exam, {InstructionKind::message, Role::technologist, "EXAMEN ANNULÉ : " + reason});
+  instruct(ctx, exam, {InstructionKind::cancellation, Role::technologist, reason});
 }
 
 const Instruction* find_instruction(const Exam& exam, InstructionKind kind) {

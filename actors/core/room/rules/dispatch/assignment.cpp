@@ -69,6 +69,7 @@ void give(Context& ctx, Exam& exam, Session& session, Decision decision) {
   exam.reserved_for = {};
   exam.reserved_until = {};
   session.exam = exam.id;
+  session.submitted = {};
   const bool at_once = session.accept == AcceptMode::automatic;
   enter(ctx, exam, at_once ? ExamState::reading : ExamState::offered);
   if (!at_once) {
@@ -265,6 +266,8 @@ void next_for(Context& ctx, SessionId id) {
 
 void take_from_reader(Context& ctx, Exam& exam) {
   const Session* holder = ctx.state.sessions().find(exam.reader_session);
+  exam.submission = {};
+  if (holder && holder->submitted == exam.id) ctx.state.edit_session(holder->id).submitted = {};
   if (holder && holder->suspended == exam.id) {
     ctx.state.edit_session(holder->id).suspended = {};
     ctx.state.reindex(*holder);

@@ -232,8 +232,8 @@ void close(Context& ctx, Exam& exam) {
 
 /// Only the shared room closes exams, and not before the duty head has seen what a cut has left.
 bool stays_in_room(const Exam& exam) {
-  return exam.local.room || has_pending_instruction(exam) ||
-         std::ranges::any_of(exam.tasks, outlasts_exam);
+  return exam.local.room || has_pending_instruction(exam) || exam.has_open_child ||
+         exam.is_answer_unread || std::ranges::any_of(exam.tasks, outlasts_exam);
 }
 
 /// A notice that is not acknowledged keeps its exam in the room until support closes its task.

@@ -32,6 +32,10 @@ Refusal check(const Attempt& ctx, const DeferWait& command) {
   const std::uint32_t longest = deferral_minutes_max(*ctx.exam);
   if (command.minutes == 0 || command.minutes > longest)
     return refuse(Errc::bad_value, Why::deferral_length, {std::to_string(longest)});
+  // Otherwise a reader could keep their own delay from the duty head for ever.
+  const auto before = std::ranges::find(ctx.exam->deferrals, command.wait, &Deferral::wait);
+  if (ctx.role == Role::reader && before != ctx.exam->deferrals.end() && before->by == ctx.by)
+    return refuse(Errc::limit_reached, Why::deferred_before);
   return {};
 }
 

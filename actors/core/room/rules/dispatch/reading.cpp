@@ -5,6 +5,7 @@
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/instructions.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
 
 namespace vigie::room {
 namespace {
@@ -43,6 +44,7 @@ Answer on_set_reader(Context& ctx, const SetReader& command) {
   session.accept = command.accept;
   set_mode(ctx, session, command.mode);
   const bool is_off = session.mode != ReaderMode::free;
+  if (is_off) session.submitted = {};  // an exam does not return to a reader who is away
   if (is_off && levels::takes_offer_from_who_pauses(ctx.level())) {
     ctx.state.reindex(session);
     withdraw_offer(ctx, session.id, "away");
@@ -145,6 +147,7 @@ Answer on_release(Context& ctx, const Release& command) {
 Refusal check(const Attempt& ctx, const Suspend& command) {
   if (auto no = check_assignment(ctx, command.exam, command.epoch, true)) return no;
   const Exam& found = *ctx.state.exams().find(command.exam);
+  if (is_submitted(found)) return wrong_state(found);
   if (found.urgency <= Urgency::p1) return refuse(Errc::bad_value, Why::only_p2_p3);
   if (ctx.state.sessions().find(ctx.session)->suspended)
     return refuse(Errc::busy_reader, Why::one_at_a_time);
@@ -168,6 +171,7 @@ void bring_back(Context& ctx, Exam& exam) {
   Session& session = ctx.state.edit_session(exam.reader_session);
   session.suspended = {};
   session.exam = exam.id;
+  session.submitted = {};
   exam.epoch = ctx.epoch();
   enter(ctx, exam, ExamState::reading);
   Event& event = record(ctx, exam, EventKind::read_accepted, "resumed");

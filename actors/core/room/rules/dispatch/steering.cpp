@@ -9,6 +9,7 @@
 #include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
 
 namespace vigie::room {
 namespace {
@@ -90,6 +91,7 @@ std::vector<SessionId> end_cancelled(Context& ctx, Exam& exam, std::string reaso
   enter(ctx, exam, ExamState::cancelled);
   record(ctx, exam, EventKind::exam_cancelled, exam.reason).session = session;
   owe_ending_notice(ctx, exam);
+  require_author(ctx, exam);
   std::vector<SessionId> freed;
   if (session) freed.push_back(session);
   for (const Exam* child : open_children(ctx.state, exam)) {

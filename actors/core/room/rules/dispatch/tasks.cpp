@@ -14,6 +14,7 @@
 #include "actors/core/room/rules/notices.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 #include "actors/core/room/rules/reports.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
 
 namespace vigie::room {
 namespace {
@@ -164,6 +165,8 @@ Refusal check(const Attempt& ctx, const CloseTask& command) {
   const bool is_stranger = ctx.role == Role::reader && ctx.exam->reader != ctx.by &&
                            std::ranges::count(ctx.exam->reports, ctx.by, &Report::author) == 0;
   if (task->kind == TaskKind::ai_result && is_stranger) return refuse(Errc::unauthorised);
+  if (task->kind == TaskKind::unread_answer && is_uninvolved_reader(ctx, *ctx.exam))
+    return refuse(Errc::unauthorised);
   const bool is_change =
       task->kind == TaskKind::review_change || task->kind == TaskKind::ack_change;
   if (is_change && has_changed_since(ctx, *ctx.exam, command.revision))
@@ -192,6 +195,8 @@ Answer on_close_task(Context& ctx, const CloseTask& command) {
   if (command.task == TaskKind::urgency_asked) set_flag(exam, ExamFlag::urgency_lowered, false);
   if (command.task == TaskKind::settle_late) settle_disputed_reports(ctx, exam);
   if (command.task == TaskKind::local_conflict) settle_conflict(exam);
+  if (command.task == TaskKind::unread_answer)
+    mark_answers_read(ctx, exam, exam.answer_for, ctx.index);
   if (command.task == TaskKind::unsent_revision) {
     for (Report& held : exam.held_texts) held.settled = true;
   }

@@ -424,6 +424,7 @@ void join_results(Context& ctx, Exam& exam, const Exam& local) {
 }
 
 Role task_owner(const Exam& exam, TaskKind kind) {
+  if (kind == TaskKind::unread_answer && exam.answer_for != Role::none) return exam.answer_for;
   return kind == TaskKind::ai_result && has_sent_report(exam) ? Role::reader : owner_of(kind);
 }
 

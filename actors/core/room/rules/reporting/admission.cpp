@@ -9,6 +9,7 @@
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 #include "actors/core/room/rules/reports.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
 #include "messages/types/base/utf8.hpp"
 
 namespace vigie::room {
@@ -16,14 +17,8 @@ namespace {
 
 /// T15: replaces the one before.
 void keep_preliminary(Context& ctx, Exam& exam, Report report) {
-  report.kind = ReportKind::preliminary;
-  std::erase_if(exam.reports, [](const Report& r) { return r.kind == ReportKind::preliminary; });
-  exam.reports.push_back(std::move(report));
   enter(ctx, exam, ExamState::preliminary);
-  record(ctx, exam, EventKind::report_preliminary).session = ctx.proposal.session;
-  if (levels::marks_any_report_critical(ctx.level()))
-    raise_critical(ctx, exam, exam.reports.back());
-  mark_preliminary_pending(ctx, exam);
+  send_preliminary(ctx, exam, with_regions(ctx.state, exam, std::move(report)));
   review_results(ctx, exam);
 }
 
@@ -74,7 +69,8 @@ Answer keep_until_read(Context& ctx, Exam& exam, Report report) {
   const bool waits = levels::reviews_each_text(ctx.level()) &&
                      exam.state == ExamState::preliminary && before &&
                      is_same_text(*before, report);
-  if (!waits) keep_preliminary(ctx, exam, std::move(report));
+  if (!waits || is_split(ctx.state, exam)) keep_preliminary(ctx, exam, std::move(report));
+  submit_report(ctx, exam);
   return not_sent(exam, has_reading ? Errc::wrong_state : Errc::limit_reached,
                   {Why::kept_preliminary});
 }
@@ -89,10 +85,11 @@ void send_report(Context& ctx, Exam& exam, Report report) {
     const auto slot = late_report_slot(ctx, exam, report);
     report = std::move(*slot);
     exam.reports.erase(slot);
-    validate(ctx, exam, std::move(report));
+    validate(ctx, exam, with_regions(ctx.state, exam, std::move(report)));
     review_results(ctx, exam);
     return clear_late_flag(exam);
   }
+  report = with_regions(ctx.state, exam, std::move(report));
   if (is_final(exam.state)) return add_version(ctx, exam, std::move(report));
   validate(ctx, exam, std::move(report));
   review_results(ctx, exam);
@@ -142,12 +139,16 @@ Answer admit_report(Context& ctx, Exam& exam, Report report, std::uint32_t revis
   const bool is_garbled = checks_encoding && !is_utf8(report.text);
   if (is_garbled) set_flag(exam, ExamFlag::bad_charset, true);
   const Admission admission = admission_of(ctx, exam, report, revision);
+  // Any other text raises its mark when it becomes the report.
+  const bool is_held =
+      admission == Admission::outdated || (admission == Admission::waits && !is_open(exam));
+  if (is_held || is_split(ctx.state, exam))
+    raise_mark(ctx, exam, report,
+               admission == Admission::outdated ? MarkedText::outdated : MarkedText::unsent);
   if (admission == Admission::outdated) {
     // The author of a forwarded text may never get the reply. As a late report it reaches a person.
     if (ctx.written && is_open(exam)) return keep_signature_as_late(ctx, exam, std::move(report));
-    report.settled = true;
-    record_held(ctx, exam, std::move(report));
-    return not_sent(exam, Errc::stale, *changes_since(exam, revision));
+    return hold_unsent(ctx, exam, std::move(report), Errc::stale, *changes_since(exam, revision));
   }
   if (admission == Admission::waits)
     return (is_open(exam) ? keep_until_read : hold_until_reviewed)(ctx, exam, std::move(report));
@@ -156,6 +157,27 @@ Answer admit_report(Context& ctx, Exam& exam, Report report, std::uint32_t revis
   Answer answer = done(exam);
   if (is_garbled) explain(answer, Why::not_utf8);
   return answer;
+}
+
+Answer hold_unsent(Context& ctx, Exam& exam, Report text, Errc code, Reason reason) {
+  text.settled = true;
+  record_held(ctx, exam, std::move(text));
+  return not_sent(exam, code, std::move(reason));
+}
+
+void send_preliminary(Context& ctx, Exam& exam, Report report) {
+  report.kind = ReportKind::preliminary;
+  report.version = {};
+  report.index = ctx.index;
+  std::erase_if(exam.reports, [](const Report& r) { return r.kind == ReportKind::preliminary; });
+  exam.reports.push_back(std::move(report));
+  const bool is_readers = exam.reader == ctx.by;
+  record(ctx, exam, EventKind::report_preliminary).session =
+      is_readers ? ctx.proposal.session : SessionId{};
+  if (levels::marks_any_report_critical(ctx.level()))
+    raise_critical(ctx, exam, exam.reports.back());
+  mark_preliminary_pending(ctx, exam);
+  deliver_region(ctx, exam, exam.reports.back());
 }
 
 }  // namespace vigie::room

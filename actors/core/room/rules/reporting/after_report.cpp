@@ -3,6 +3,7 @@
 
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/reports.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
 
 namespace vigie::room {
 namespace {
@@ -14,11 +15,18 @@ void settle_critical(Context& ctx, Exam& exam) {
   close_task(ctx, exam, TaskKind::critical_result);
 }
 
+void record_result_call(Context& ctx, Exam& exam, const TellResult& call) {
+  note(ctx, exam, EventKind::result_told, call.to + ": " + call.text);
+  record(ctx, exam, EventKind::result_told, call.to);
+}
+
 }  // namespace
 
 bool is_uninvolved_reader(const Attempt& ctx, const Exam& exam) {
   if (ctx.role != Role::reader || exam.reader == ctx.by || exam.last_reader == ctx.by) return false;
-  return std::ranges::count(exam.reports, ctx.by, &Report::author) == 0;
+  return std::ranges::count(exam.reports, ctx.by, &Report::author) == 0 &&
+         std::ranges::count(exam.critical_marks, ctx.by, &CriticalMark::author) == 0 &&
+         !is_author(exam, ctx.by);
 }
 
 Refusal check(const Attempt& ctx, const TellResult& command) {
@@ -30,14 +38,23 @@ Refusal check(const Attempt& ctx, const TellResult& command) {
 
 Answer on_tell_result(Context& ctx, const TellResult& command) {
   Exam& exam = ctx.state.edit_exam(ctx.exam->id);
-  note(ctx, exam, EventKind::result_told, command.to + ": " + command.text);
-  record(ctx, exam, EventKind::result_told, command.to);
-  exam.open_by = {};
-  close_task(ctx, exam, TaskKind::call_hospital);
-  close_task(ctx, exam, TaskKind::phone_preliminary);
-  if (has(exam.flags, ExamFlag::critical) && levels::settles_critical_by_call(ctx.level()))
-    settle_critical(ctx, exam);
-  return done(exam);
+  Exam& marked = ctx.state.edit_exam(marked_exam(ctx.state, *ctx.exam).id);
+  record_result_call(ctx, exam, command);
+  if (marked.id != exam.id) record_result_call(ctx, marked, command);
+  const bool settles = levels::settles_critical_by_call(ctx.level());
+  bool is_all_told = !settles || !command.seen || newest_result(marked) <= command.seen;
+  if (is_all_told) {
+    exam.open_by = {};
+    close_task(ctx, exam, TaskKind::call_hospital);
+    close_task(ctx, exam, TaskKind::phone_preliminary);
+  }
+  if (settles && has(marked.flags, ExamFlag::critical)) {
+    is_all_told &= settle_phoned_marks(ctx, marked, command.seen);
+    if (is_all_told) settle_critical(ctx, marked);
+  }
+  Answer answer = done(exam);
+  if (!is_all_told) explain(answer, Why::newer_result);
+  return answer;
 }
 
 Refusal check(const Attempt& ctx, const AckReport& command) {
@@ -56,7 +73,7 @@ Answer on_ack_report(Context& ctx, const AckReport&) {
 
 Refusal check(const Attempt& ctx, const AckCritical&) {
   if (ctx.exam->critical.empty()) return refuse(Errc::wrong_state, Why::no_critical);
-  if (!has(ctx.exam->flags, ExamFlag::critical)) {
+  if (!has(marked_exam(ctx.state, *ctx.exam).flags, ExamFlag::critical)) {
     return done_again(*ctx.exam);
   }
   return {};
@@ -65,7 +82,7 @@ Refusal check(const Attempt& ctx, const AckCritical&) {
 Answer on_ack_critical(Context& ctx, const AckCritical&) {
   Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   if (exam.open_by && !exam.reports.back().critical.empty()) exam.open_by = {};
-  settle_critical(ctx, exam);
+  settle_critical(ctx, ctx.state.edit_exam(marked_exam(ctx.state, *ctx.exam).id));
   return done(exam);
 }
 

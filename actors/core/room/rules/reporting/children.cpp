@@ -1,7 +1,7 @@
 // Readings once more: a colleague's opinion, a subspecialty's recourse, a second opinion, a
 // supervised read, a region of a polytrauma (domain §5.2; F8, F13, O16, R13). Each is an exam of
 // its own, child of the one it is about: offered, read and signed like any other, and delivered to
-// its parent instead of a hospital. An opinion never overwrites its parent's report.
+// its parent instead of a hospital. shared_readings.hpp says what then becomes of its text.
 #include <algorithm>
 
 #include "actors/core/room/rules/children.hpp"
@@ -9,6 +9,7 @@
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 #include "actors/core/room/rules/reports.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
 
 namespace vigie::room {
 namespace {
@@ -23,7 +24,8 @@ Errc may_ask(const Attempt& ctx, const Exam& exam, Purpose purpose) {
   if (ctx.role == Role::requester) {
     if (!finished || !may_speak_for(ctx, exam.request.establishment)) return Errc::unauthorised;
   } else if (ctx.role == Role::reader) {
-    const bool his = finished ? std::ranges::count(exam.reports, ctx.by, &Report::author) > 0
+    const bool his = finished ? std::ranges::count(exam.reports, ctx.by, &Report::author) > 0 ||
+                                    is_author(exam, ctx.by)
                               : exam.reader_session == ctx.session && is_in_hand(exam.state);
     if (in_time && !his) return Errc::not_holder;
   }
@@ -34,6 +36,8 @@ Exam child_of(const Context& ctx, const Exam& parent, const AskRead& command) {
   Exam child;
   child.parent = parent.id;
   child.purpose = command.purpose;
+  if (command.purpose == Purpose::second_opinion && levels::tracks_answers(ctx.level()))
+    child.answer_for = ctx.role;
   child.is_mandatory = command.is_mandatory || command.purpose == Purpose::region ||
                        command.purpose == Purpose::supervision;
   child.request = parent.request;
@@ -57,6 +61,8 @@ Exam child_of(const Context& ctx, const Exam& parent, const AskRead& command) {
   child.checklist = parent.checklist;
   child.imaging.priors = parent.imaging.priors;
   child.received_at = child.images_at = child.first_image_at = ctx.at;
+  // Any autonomous reader can review a split report, also one who has read another region.
+  if (command.purpose == Purpose::supervision && is_split(ctx.state, parent)) return child;
   // Not by who read it already; of a split he may take a part. For a signed exam's next version,
   // one of its authors may be the only autonomous reader on duty.
   if (command.purpose != Purpose::region && (is_open(parent) || !blocks_parent(child, parent))) {
@@ -64,6 +70,17 @@ Exam child_of(const Context& ctx, const Exam& parent, const AskRead& command) {
     for (const Report& r : parent.reports) exclude(child, r.author);
   }
   return child;
+}
+
+/// After a countersignature the reviewer is the responsible reader, but the news is for the author.
+SessionId answered_reader(const Context& ctx, const Exam& parent, const Exam& child) {
+  if (!levels::notifies_author(ctx.level())) return in_hand_of(parent);
+  PersonId author;
+  if (child.purpose == Purpose::supervision && !parent.countersignatures.empty())
+    author = parent.countersignatures.back().draft.author;
+  if (child.answer_for == Role::reader) author = child.timeline.front().by;  // who asked
+  const Session* session = ctx.state.session_of(author, Role::reader);
+  return session ? session->id : responsible_reader(ctx.state, parent);
 }
 
 Exam& add_child(Context& ctx, const AskRead& command) {
@@ -140,8 +157,7 @@ void child_was_read(Context& ctx, Exam& child) {
   if (!ctx.state.exams().find(child.parent)) return;
   Exam& parent = ctx.state.edit_exam(child.parent);
   record(ctx, parent, EventKind::child_read, std::string(name_of(child.purpose))).session =
-      levels::notifies_author(ctx.level()) ? responsible_reader(ctx.state, parent)
-                                           : in_hand_of(parent);
+      answered_reader(ctx, parent, child);
   // A text that arrived during this review needs the next one.
   const auto is_unreviewed = [&](const Report& held) {
     return !held.settled && needs_supervision(ctx.state, parent, held.author, held);
@@ -149,7 +165,8 @@ void child_was_read(Context& ctx, Exam& child) {
   if (child.purpose == Purpose::supervision && is_final(parent.state) &&
       std::ranges::any_of(parent.held_texts, is_unreviewed))
     require_reading(ctx, parent, Purpose::supervision);
-  if (child.purpose != Purpose::replacement) return;
+  if (child.purpose == Purpose::region) return deliver_region(ctx, child, child.reports.back());
+  if (child.purpose != Purpose::replacement) return deliver_answer(ctx, parent, child);
   Report report = child.reports.back();
   report.kind = ReportKind::correction;
   add_version(ctx, parent, std::move(report));

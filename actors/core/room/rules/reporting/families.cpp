@@ -3,6 +3,7 @@
 #include <tuple>
 
 #include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
 
 namespace vigie::room {
 namespace {
@@ -43,6 +44,7 @@ void follow_parent(Context& ctx, const Exam& found, const Exam& parent) {
 }
 
 void update_family(Context& ctx, Exam& parent) {
+  advance_submission(ctx, parent);
   if (needs_replacement(ctx.state, parent))
     open_task(ctx, parent, TaskKind::new_report, ctx.rules().task);
   if (!is_ended_unread(parent.state) && !std::ranges::all_of(parent.held_texts, &Report::settled)) {
@@ -52,6 +54,9 @@ void update_family(Context& ctx, Exam& parent) {
     cancel_child(ctx, parent, Purpose::supervision);
   }
   for (const Exam* child : open_children(ctx.state, parent)) follow_parent(ctx, *child, parent);
+  if (!levels::tracks_answers(ctx.level())) return;
+  parent.has_open_child = !open_children(ctx.state, parent).empty();
+  update_answer_task(ctx, parent);
 }
 
 }  // namespace

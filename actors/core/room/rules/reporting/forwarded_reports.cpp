@@ -39,6 +39,8 @@ bool is_there(const State& state, const Exam* exam, const FileReport& command) {
   const auto is = [&](const Report& r) {
     return r.id == report && (may_be_replaced || r.kind != ReportKind::preliminary);
   };
+  if (exam && may_be_replaced && std::ranges::any_of(exam->regions, is, &RegionText::text))
+    return true;
   return state.parked().find(report) ||
          (exam && std::any_of(exam->reports.begin(), exam->reports.end(), is));
 }

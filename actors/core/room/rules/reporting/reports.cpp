@@ -6,6 +6,7 @@
 #include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 #include "actors/core/room/rules/reports.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
 
 namespace vigie::room {
 namespace {
@@ -60,7 +61,22 @@ std::string critical_mark(const Exam& exam) {
   return mark;
 }
 
+bool has_space_for_text(const Exam& exam) {
+  // Each version of a split exam repeats all its regions.
+  constexpr std::size_t split_bytes_max = limits::reports_per_exam * limits::report_bytes / 2;
+  std::size_t bytes = 0;
+  for (const Report& report : exam.reports) bytes += report.text.size();
+  return exam.reports.size() < limits::reports_per_exam &&
+         (exam.regions.empty() || bytes < split_bytes_max);
+}
+
 bool is_author(const Exam& exam, PersonId person) {
+  const auto has_read = [&](const RegionText& one) { return one.text.author == person; };
+  const auto has_drafted = [&](const Countersignature& one) { return one.draft.author == person; };
+  if (is_final(exam.state) && (std::ranges::any_of(exam.regions, has_read) ||
+                               std::ranges::any_of(exam.countersignatures, has_drafted)))
+    return true;
+
   return std::any_of(exam.reports.begin(), exam.reports.end(),
                      [&](const Report& r) { return is_version(r.kind) && r.author == person; });
 }
@@ -90,7 +106,7 @@ Refusal check(const Attempt& ctx, const Sign& command) {
     return refuse(Errc::bad_value, Why::critical_size);
   const Exam* exam = ctx.state.exams().find(command.exam);
   const Report* known = exam ? find_report(*exam, command.report) : nullptr;
-  if (!known) return {};
+  if (!known) return exam ? check_repeated_signature(ctx, *exam, command) : Refusal{};
   Answer again = done_again(*exam);
   if (known->kind != ReportKind::late) return again;
   again.code = Errc::stale;
@@ -113,8 +129,12 @@ Answer on_sign(Context& ctx, const Sign& command) {
   report.critical = command.critical;
   if (ctx.state.exams().find(command.exam)) {
     report.kind = ReportKind::final_;
-    return admit_report(ctx, ctx.state.edit_exam(command.exam), std::move(report),
-                        command.revision);
+    Exam& exam = ctx.state.edit_exam(command.exam);
+    if (command.countersigns && levels::frees_waiting_author(ctx.level()))
+      return countersign(ctx, exam, std::move(report), command);
+    if (command.seen && admission_of(ctx, exam, report) != Admission::late)
+      mark_answers_read(ctx, exam, Role::reader, command.seen);
+    return admit_report(ctx, exam, std::move(report), command.revision);
   }
   if (drops_report_of_erased(ctx, command.exam)) return refuse(Errc::erased);
   park_report(ctx, command.exam, std::move(report));
@@ -149,7 +169,7 @@ Refusal check(const Attempt& ctx, const ReviseReport& command) {
   });
   if (std::cmp_greater_equal(waiting, held_texts_max) && command.kind != ReportKind::withdrawal)
     return refuse(Errc::limit_reached);
-  return exam.reports.size() < limits::reports_per_exam ? Refusal{} : refuse(Errc::limit_reached);
+  return has_space_for_text(exam) ? Refusal{} : refuse(Errc::limit_reached);
 }
 
 Answer on_revise_report(Context& ctx, const ReviseReport& command) {
@@ -162,6 +182,7 @@ Answer on_revise_report(Context& ctx, const ReviseReport& command) {
   const bool keeps_mark = command.kind == ReportKind::correction && !command.drops_critical &&
                           levels::keeps_critical_mark(ctx.level());
   if (keeps_mark && report.critical.empty()) report.critical = critical_mark(exam);
+  mark_answers_read(ctx, exam, ctx.role, command.seen);
   return admit_report(ctx, exam, std::move(report), command.revision);
 }
 

@@ -3,26 +3,15 @@
 #include <algorithm>
 
 #include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
 #include "messages/types/node/report_timeline.hpp"
 #include "messages/types/protocol/assignment_events.hpp"
 
 namespace vigie::room {
 namespace {
 
-bool is_supervised(const State& state, const Exam& exam, const Person& person) {
-  bool is_covered = false, is_limited = false;
-  for (const Privilege& one : person.privileges) {
-    const Request& r = exam.request;
-    const bool applies = one.holds(state.utc()) && one.covers(r.modality, r.region, r.age_class);
-    if (applies && one.status == PrivilegeStatus::autonomous) return false;
-    is_covered |= applies && one.status == PrivilegeStatus::supervised;
-    is_limited |= one.status != PrivilegeStatus::autonomous;
-  }
-  // A privilege that has ended, or an order that has changed, does not make a reader autonomous.
-  return levels::reviews_each_text(state.scalars().level) ? is_limited : is_covered;
-}
-
-bool has_reviewed(const Exam& review, const Exam& parent, const Report& report) {
+bool has_reviewed(const State& state, const Exam& review, const Exam& parent,
+                  const Report& report) {
   TimelineItem taken;
   for (const TimelineItem& item : review.timeline) {
     if (is_given(static_cast<EventKind>(item.event))) taken = item;
@@ -45,6 +34,20 @@ bool has_reviewed(const Exam& review, const Exam& parent, const Report& report) 
     return is_event(item, EventKind::procedure_changed) && item.index > own->index;
   };
   if (std::ranges::any_of(parent.timeline, is_later_change)) return false;
+  // A reviewer who has marked a critical finding does not approve a report that lacks it.
+  if (!own->critical.empty() && levels::raises_every_mark(state.scalars().level)) {
+    const auto is_marked = [](const Report* shown) { return !shown->critical.empty(); };
+    const bool is_new_finding = std::ranges::none_of(texts_to_review(parent), is_marked);
+    if (is_new_finding && !is_same(*own)) return false;
+  }
+  if (is_open(parent) && !parent.regions.empty()) {
+    if (!std::ranges::all_of(parent.regions, is_before, &RegionText::text)) return false;
+    // The preliminary report is the whole text that the reviewer was shown.
+    Exam copy = parent;
+    const Report whole = with_regions(state, copy, report);
+    const Report* shown = preliminary_of(parent);
+    if (shown && shown->text == whole.text && shown->critical == whole.critical) return true;
+  }
   return (is_open(parent) && is_same(*own)) ||
          std::ranges::any_of(texts_to_review(parent), [&](const Report* shown) {
            return is_same(*shown) && is_before(*shown) &&
@@ -54,6 +57,21 @@ bool has_reviewed(const Exam& review, const Exam& parent, const Report& report) 
 }
 
 }  // namespace
+
+bool is_supervised(const State& state, const Exam& exam, PersonId reader) {
+  const Person* person = state.directory().person(reader);
+  if (!person) return false;
+  bool is_covered = false, is_limited = false;
+  for (const Privilege& one : person->privileges) {
+    const Request& r = exam.request;
+    const bool applies = one.holds(state.utc()) && one.covers(r.modality, r.region, r.age_class);
+    if (applies && one.status == PrivilegeStatus::autonomous) return false;
+    is_covered |= applies && one.status == PrivilegeStatus::supervised;
+    is_limited |= one.status != PrivilegeStatus::autonomous;
+  }
+  // A privilege that has ended, or an order that has changed, does not make a reader autonomous.
+  return levels::reviews_each_text(state.scalars().level) ? is_limited : is_covered;
+}
 
 std::vector<const Report*> texts_to_review(const Exam& parent) {
   std::vector<const Report*> texts;
@@ -65,8 +83,9 @@ std::vector<const Report*> texts_to_review(const Exam& parent) {
 
 bool needs_supervision(const State& state, const Exam& exam, PersonId signer,
                        const Report& report) {
-  const Person* person = state.directory().person(signer);
-  if (!person || !is_supervised(state, exam, *person)) return false;
+  const bool has_unreviewed_region =
+      is_open(exam) && std::ranges::any_of(exam.regions, &RegionText::awaits_review);
+  if (!has_unreviewed_region && !is_supervised(state, exam, signer)) return false;
   const bool is_per_text = levels::reviews_each_text(state.scalars().level);
   if (!is_per_text &&
       (exam.parent || is_final(exam.state) || exam.children.size() >= limits::children_count))
@@ -77,7 +96,7 @@ bool needs_supervision(const State& state, const Exam& exam, PersonId signer,
   return std::ranges::none_of(exam.children, [&](ExamId id) {
     const Exam* child = state.exams().find(id);
     return child && child->purpose == Purpose::supervision && is_final(child->state) &&
-           (!is_per_text || has_reviewed(*child, exam, report));
+           (!is_per_text || has_reviewed(state, *child, exam, report));
   });
 }
 

@@ -5,6 +5,7 @@
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/reports.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
 
 namespace vigie::room {
 namespace {
@@ -50,11 +51,6 @@ void drop_held_copies(Exam& exam, const Report& sent) {
   std::erase_if(exam.held_texts, is_copy);
 }
 
-void await_critical_ack(Context& ctx, Exam& exam) {
-  set_flag(exam, ExamFlag::critical, true);
-  open_task(ctx, exam, TaskKind::critical_result, ctx.rules().critical_ack);
-}
-
 /// The doctor is acting on what they heard, and may never open the version that the feed files.
 bool retracts_phoned_finding(const Context& ctx, const Exam& exam, const Report& version) {
   if (!levels::settles_critical_by_call(ctx.level())) return false;
@@ -95,6 +91,11 @@ bool is_withdrawn(const Exam& exam) {
 
 void raise_critical(Context& ctx, Exam& exam, const Report& report) {
   if (report.critical.empty()) return;
+  if (levels::raises_every_mark(ctx.level())) {
+    // The report of a split exam repeats marks that were raised with each region.
+    if (exam.regions.empty()) raise_mark(ctx, exam, report, MarkedText::sent);
+    return;
+  }
   exam.critical = report.critical;
   await_critical_ack(ctx, exam);
 }
@@ -102,6 +103,7 @@ void raise_critical(Context& ctx, Exam& exam, const Report& report) {
 Answer keep_late(Context& ctx, Exam& exam, Report report) {
   const Errc code = is_final(exam.state) ? Errc::already_final : Errc::stale;
   const PersonId author = report.author;
+  raise_mark(ctx, exam, report);
   if (exam.reports.size() < limits::reports_per_exam) {
     report.kind = ReportKind::late;
     exam.reports.push_back(std::move(report));
@@ -124,6 +126,7 @@ void validate(Context& ctx, Exam& exam, Report report) {
   const ReportVersion version = report.version;
   const PersonId author = report.author;
   const SessionId previous_holder = exam.reader_session;
+  const PersonId submitted_by = is_submitted(exam) ? exam.reader : PersonId{};
   const bool withdrawn = exam.state == ExamState::offered && exam.reader != author;
   const bool is_anothers = exam.reader && exam.reader != author;  // or adopted by who had it
   if (withdrawn) {
@@ -131,7 +134,8 @@ void validate(Context& ctx, Exam& exam, Report report) {
         previous_holder;
   }
   // If the duty head has adopted a late report, the current reader loses the exam and is notified.
-  const bool decided = is_being_read(exam) && previous_holder != ctx.proposal.session;
+  const bool decided =
+      is_being_read(exam) && previous_holder != ctx.proposal.session && !submitted_by;
   if (decided) {
     record_leaving(ctx, exam, EventKind::read_taken_over, ExamState::validated, "signed").session =
         previous_holder;
@@ -140,7 +144,7 @@ void validate(Context& ctx, Exam& exam, Report report) {
   enter(ctx, exam, ExamState::validated);
   if (was_given) take_from_reader(ctx, exam);
   exam.reader = author;
-  credit(ctx, exam, author);
+  credit(ctx, exam, submitted_by ? submitted_by : author);
   if (const Session* s = is_anothers ? ctx.state.session_of(author, Role::reader) : nullptr) {
     exam.reading_site = s->site;
   }
@@ -150,7 +154,7 @@ void validate(Context& ctx, Exam& exam, Report report) {
   if (exam.purpose != Purpose::replacement) raise_critical(ctx, exam, report);
   exam.reports.push_back(std::move(report));
   record(ctx, exam, EventKind::report_validated, std::to_string(version.value)).session =
-      ctx.proposal.session;
+      submitted_by ? previous_holder : ctx.proposal.session;
   notify_earlier_readers(ctx, exam, author);
   close_task(ctx, exam, TaskKind::call_reader);
   close_task(ctx, exam, TaskKind::hand_over);
@@ -186,6 +190,7 @@ void add_version(Context& ctx, Exam& exam, Report report) {
   raise_critical(ctx, exam, exam.reports.back());
   if (retracts) await_critical_ack(ctx, exam);
   if (kind == ReportKind::withdrawal) {
+    exam.regions.clear();
     open_task(ctx, exam, TaskKind::new_report, ctx.rules().task);
   } else {
     close_task(ctx, exam, TaskKind::new_report);

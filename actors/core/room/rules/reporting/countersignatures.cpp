@@ -1,0 +1,146 @@
+// A reviewer edits and signs the text under review, and that is the version (T60).
+#include <algorithm>
+#include <utility>
+
+#include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/order_changes.hpp"
+#include "actors/core/room/rules/reports.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
+
+namespace vigie::room {
+namespace {
+
+constexpr std::size_t countersignatures_max = 4;
+
+LogIndex newest_text(const Exam& exam) {
+  LogIndex newest;
+  for (const Report& text : exam.reports) newest = std::max(newest, text.index);
+  for (const Report* text : texts_to_review(exam)) newest = std::max(newest, text->index);
+  return newest;
+}
+
+std::optional<Report> first_report_draft(const State& state, const Exam& exam) {
+  // A hold, or a request for more images, has stopped the reading.
+  if (exam.state == ExamState::held || stage_of(exam) < ExamState::ready) return std::nullopt;
+  // A text that was forwarded after an outage is stored as a late report.
+  const Report* newest = nullptr;
+  for (const Report* text : texts_to_review(exam)) {
+    const bool is_readers = text->author == (exam.reader ? exam.reader : exam.last_reader);
+    if (text->kind == ReportKind::preliminary || is_readers) newest = text;
+  }
+  if (!newest) return std::nullopt;
+  Report draft = *newest;
+  draft.kind = ReportKind::final_;
+  if (exam.regions.empty()) return draft;
+  Exam copy = exam;
+  if (newest->kind == ReportKind::late) return with_regions(state, copy, std::move(draft));
+  const RegionText* main = main_text(exam);
+  if (!main) return std::nullopt;
+  const auto region = std::ranges::find_if(exam.regions, &RegionText::awaits_review);
+  const bool is_for_region =
+      region != exam.regions.end() && !is_supervised(state, exam, main->text.author);
+  if (is_for_region && main->text.kind == ReportKind::preliminary) return std::nullopt;
+  draft.author = is_for_region ? region->text.author : main->text.author;
+  return whole_report(state, exam, std::move(draft));
+}
+
+/// One text for all that is held: the newest correction, followed by the addenda that it lacks.
+std::optional<Report> revision_draft(const Exam& exam) {
+  std::vector<const Report*> texts = texts_to_review(exam);
+  if (texts.empty() || !has_space_for_text(exam)) return std::nullopt;
+  const Report* first = texts.front();
+  for (const Report* text : texts) {
+    if (text->kind == ReportKind::correction) first = text;
+  }
+  const bool is_correction = first->kind == ReportKind::correction;
+  if (!is_correction && is_withdrawn(exam)) return std::nullopt;
+  for (const Report& sent : exam.reports) {
+    if (is_correction && sent.index > first->index) texts.push_back(&sent);
+  }
+  Report draft = *first;
+  draft.kind = is_correction ? ReportKind::correction : ReportKind::addendum;
+  for (const Report* text : texts) {
+    if (text == first || text->kind != ReportKind::addendum) continue;
+    draft.text += "\n\nADDENDUM\n" + text->text;
+    add_finding(draft.critical, text->critical);
+  }
+  return draft;
+}
+
+/// The reviewer was shown these texts, and their own replaces them.
+void settle_reviewed_texts(Exam& exam, const Report& draft) {
+  if (is_final(exam.state)) {
+    for (Report& held : exam.held_texts) held.settled = true;
+    std::erase_if(exam.held_texts, [&](const Report& held) { return held.text == draft.text; });
+    return;
+  }
+  for (Report& text : exam.reports)
+    text.settled |= text.kind == ReportKind::late && text.author == draft.author;
+  clear_late_flag(exam);
+}
+
+void sign_first_report(Context& ctx, Exam& exam, const Exam& review, Report report) {
+  if (has(exam.flags, ExamFlag::unacked_change) && !has(review.flags, ExamFlag::unacked_change)) {
+    record(ctx, exam, EventKind::change_acked);
+    clear_unacked(exam);
+  }
+  const auto is_awaited = [&](const Exam* child) {
+    return child->is_mandatory && child->purpose != Purpose::supervision;
+  };
+  if (std::ranges::any_of(open_children(ctx.state, exam), is_awaited))
+    return send_preliminary(ctx, exam, std::move(report));
+  validate(ctx, exam, std::move(report));
+  review_results(ctx, exam);
+}
+
+void sign_for_author(Context& ctx, Exam& exam, const Exam& review, Report text,
+                     const Report& draft) {
+  text.kind = draft.kind;
+  settle_reviewed_texts(exam, draft);
+  if (exam.countersignatures.size() >= countersignatures_max)
+    exam.countersignatures.erase(exam.countersignatures.begin());
+  exam.countersignatures.push_back({text.id, draft});
+  raise_mark(ctx, exam, text, MarkedText::sent);
+  Report report = with_regions(ctx.state, exam, std::move(text), draft.author);
+  // The hospital was alerted to the author's finding, and must learn that it does not stand.
+  if (!draft.critical.empty() && report.critical.empty() && !exam.critical.empty())
+    await_critical_ack(ctx, exam);
+  if (is_final(exam.state)) return add_version(ctx, exam, std::move(report));
+  sign_first_report(ctx, exam, review, std::move(report));
+}
+
+}  // namespace
+
+std::optional<Report> draft_to_countersign(const State& state, const Exam& review) {
+  if (review.purpose != Purpose::supervision || !is_open(review)) return std::nullopt;
+  const Exam* exam = state.exams().find(review.parent);
+  if (!exam || !levels::frees_waiting_author(state.scalars().level)) return std::nullopt;
+  auto draft = is_open(*exam)          ? first_report_draft(state, *exam)
+               : is_final(exam->state) ? revision_draft(*exam)
+                                       : std::nullopt;
+  if (draft) draft->index = newest_text(*exam);
+  return draft;
+}
+
+Answer countersign(Context& ctx, Exam& review, Report text, const Sign& command) {
+  const auto draft = draft_to_countersign(ctx.state, review);
+  const bool is_admitted = admission_of(ctx, review, text, command.revision) == Admission::sent;
+  if (is_admitted && draft && draft->index == command.countersigns) {
+    Exam& exam = ctx.state.edit_exam(review.parent);
+    mark_answers_read(ctx, exam, Role::reader, command.seen);
+    sign_for_author(ctx, exam, review, text, *draft);
+  } else if (is_admitted && !ctx.written) {
+    // A forwarded text becomes an ordinary review instead, because its author gets no reply.
+    raise_mark(ctx, review, text);
+    return draft ? hold_unsent(ctx, review, std::move(text), Errc::stale,
+                               {Why::reviewed_text_changed})
+                 : hold_unsent(ctx, review, std::move(text), Errc::wrong_state,
+                               {Why::cannot_countersign});
+  }
+  return admit_report(ctx, review, std::move(text), command.revision);
+}
+
+}  // namespace vigie::room

@@ -1,0 +1,247 @@
+// Builds one report from the texts of a split exam's readers (T59).
+//
+// Each version stores the whole text, so that every client, feed and search has all regions.
+// Exam::regions has each author's current text, so that a correction by one cannot drop another's.
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
+#include "messages/types/node/region_headings.hpp"
+
+namespace vigie::room {
+namespace {
+
+std::string region_title(Region region) {
+  constexpr std::array names = {"",       "TÊTE",   "COU",         "THORAX", "ABDOMEN ET PELVIS",
+                                "RACHIS", "MEMBRE", "CORPS ENTIER"};
+  return std::string(region_title_start) + names.at(static_cast<std::size_t>(region));
+}
+
+/// Two readings of one region, such as two limbs, are numbered.
+std::string title_of(const Exam& exam, const RegionText& one) {
+  if (!one.reading) return std::string(other_regions_title);
+  const auto earlier =
+      std::ranges::count(exam.regions.data(), &one, one.region, &RegionText::region);
+  return region_title(one.region) + (earlier > 0 ? ' ' + std::to_string(earlier + 1) : "");
+}
+
+std::string doctor_name(const State& state, PersonId id) {
+  const Person* person = state.directory().person(id);
+  if (!person) return "radiologue absent de l'annuaire";
+  return person->rpps.empty() ? person->name : person->name + " (RPPS " + person->rpps + ')';
+}
+
+std::vector<const Exam*> region_readings(const State& state, const Exam& exam) {
+  std::vector<const Exam*> readings;
+  for (const ExamId id : exam.children) {
+    const Exam* child = state.exams().find(id);
+    if (child && child->purpose == Purpose::region && !is_ended_unread(child->state))
+      readings.push_back(child);
+  }
+  return readings;
+}
+
+/// The main text comes first, and the others in the order of their arrival.
+RegionText& region_slot(Exam& exam, ExamId reading) {
+  auto& all = exam.regions;
+  const auto found = std::ranges::find(all, reading, &RegionText::reading);
+  if (found != all.end()) return *found;
+  return *all.insert(reading ? all.end() : all.begin(), RegionText{reading});
+}
+
+void append_addendum(Report& text, const Report& addendum) {
+  text.text += "\n\nADDENDUM\n" + addendum.text;
+  add_finding(text.critical, addendum.critical);
+}
+
+/// Takes in the report from before the split, and regions that were signed below level 12.
+void collect_earlier_texts(const State& state, Exam& exam, ExamId except = {}) {
+  if (!exam.regions.empty()) return;
+  for (const Report& text : exam.reports) {
+    const bool stands =
+        is_open(exam) ? text.kind == ReportKind::preliminary : is_version(text.kind);
+    if (!stands) continue;
+    Report& main = region_slot(exam, {}).text;
+    if (text.kind == ReportKind::addendum) {
+      append_addendum(main, text);
+    } else {
+      main = text;
+    }
+  }
+  for (const Exam* child : region_readings(state, exam)) {
+    const Report* text = answer_of(*child);
+    if (!text || child->id == except || !is_open(exam)) continue;
+    region_slot(exam, child->id) = region_text_of(state, *child, *text);
+  }
+}
+
+std::string missing_regions(const State& state, const Exam& exam) {
+  std::string missing(main_text(exam) ? "" : other_regions_title);
+  for (const Exam* child : region_readings(state, exam)) {
+    if (is_open(*child) && std::ranges::count(exam.regions, child->id, &RegionText::reading) == 0)
+      missing += (missing.empty() ? "" : ", ") + region_title(child->request.region);
+  }
+  return missing;
+}
+
+/// The region to which a text without a heading belongs.
+ExamId own_reading(const Exam& exam, PersonId author) {
+  const auto own = std::ranges::find_if(
+      exam.regions, [&](const RegionText& one) { return one.text.author == author; });
+  return own == exam.regions.end() ? ExamId{} : own->reading;
+}
+
+/// The sender's editor was filled from the report, perhaps before this region was corrected.
+bool is_copy_of_region(const Exam& exam, const RegionText& region, const RegionBlock& block) {
+  if (block.text == without_blank_ends(region.text.text)) return true;
+  return std::ranges::any_of(exam.reports, [&](const Report& earlier) {
+    const auto is_same = [&](const RegionBlock& one) {
+      return one.title() == block.title() && one.text == block.text;
+    };
+    return is_version(earlier.kind) && std::ranges::any_of(region_blocks(earlier.text), is_same);
+  });
+}
+
+void append_paragraph(std::string& text, std::string_view more) {
+  if (!text.empty() && !more.empty()) text += "\n\n";
+  text += more;
+}
+
+std::string_view without_incomplete_notice(std::string_view text) {
+  if (!text.starts_with(incomplete_notice)) return text;
+  return text.substr(std::min(text.find('\n'), text.size()));
+}
+
+void edit_region(RegionText& region, std::string_view words, const Report& by) {
+  region.text.text = words;
+  region.text.index = by.index;
+  if (by.author != region.text.author) region.edited_by = by.author;
+}
+
+/// Applies what `text` says under the headings of other regions than `own`.
+/// @return The remaining words. They include an edit that the sender may not make.
+std::string distribute_blocks(Exam& exam, ExamId own, const Report& text, bool may_edit) {
+  std::string words;
+  std::vector<ExamId> handled = {own};
+  for (const RegionBlock& block : region_blocks(without_incomplete_notice(text.text))) {
+    const auto region = std::ranges::find_if(
+        exam.regions, [&](const RegionText& one) { return title_of(exam, one) == block.title(); });
+    if (region != exam.regions.end() && std::ranges::count(handled, region->reading) == 0) {
+      handled.push_back(region->reading);
+      if (block.text.empty() || is_copy_of_region(exam, *region, block)) continue;
+      if (may_edit) {
+        edit_region(*region, block.text, text);
+        if (text.critical.empty()) region->text.critical.clear();
+        continue;
+      }
+    }
+    append_paragraph(words, block.text);
+  }
+  return words;
+}
+
+/// The mark of a whole report repeats the findings of the other regions.
+std::string own_findings(const Exam& exam, const RegionText& own, std::string_view mark) {
+  std::string findings;
+  for (const std::string_view finding : findings_in(mark)) {
+    const auto has_it = [&](const RegionText& one) {
+      return std::ranges::count(findings_in(one.text.critical), finding) > 0;
+    };
+    if (has_it(own) || std::ranges::none_of(exam.regions, has_it)) add_finding(findings, finding);
+  }
+  return findings;
+}
+
+/// Before the first version, the exam's reader replaces the main text.
+void store_main_text(Exam& exam, Report text) {
+  text.text = distribute_blocks(exam, {}, text, false);
+  if (text.kind == ReportKind::late) text.kind = ReportKind::final_;
+  region_slot(exam, {}) = {{}, Region::unknown, std::move(text)};
+}
+
+/// A correction or a countersignature can edit any region. One that it leaves out stays.
+void store_edited_report(Exam& exam, const Report& text, PersonId author) {
+  const ExamId reading = own_reading(exam, author);
+  const std::string words = distribute_blocks(exam, reading, text, true);
+  RegionText& own = region_slot(exam, reading);
+  if (!words.empty()) edit_region(own, words, text);
+  own.text.critical = own_findings(exam, own, text.critical);
+  own.text.kind = ReportKind::final_;
+  for (RegionText& region : exam.regions) {
+    if (is_open(exam) && std::exchange(region.awaits_review, false)) region.edited_by = text.author;
+  }
+}
+
+void store_addendum(Exam& exam, const Report& text, PersonId author) {
+  RegionText& own = region_slot(exam, own_reading(exam, author));
+  append_addendum(own.text, text);
+  if (text.author != own.text.author) own.edited_by = text.author;
+}
+
+}  // namespace
+
+bool is_split(const State& state, const Exam& exam) {
+  if (!exam.regions.empty()) return true;
+  return levels::joins_regions(state.scalars().level) && is_open(exam) &&
+         !region_readings(state, exam).empty();
+}
+
+const RegionText* main_text(const Exam& exam) {
+  return exam.regions.empty() || exam.regions.front().reading ? nullptr : &exam.regions.front();
+}
+
+RegionText region_text_of(const State& state, const Exam& child, const Report& text) {
+  return {child.id, child.request.region, text, {}, is_supervised(state, child, text.author)};
+}
+
+bool store_region_text(const State& state, Exam& parent, const RegionText& region) {
+  collect_earlier_texts(state, parent, region.reading);
+  RegionText& slot = region_slot(parent, region.reading);
+  if (region.reading && slot.text.kind == ReportKind::final_) return false;
+  slot = region;
+  return true;
+}
+
+std::string region_section(const State& state, const Exam& exam, const RegionText& region) {
+  std::string heading = title_of(exam, region) + std::string(region_reader_label) +
+                        doctor_name(state, region.text.author);
+  if (region.edited_by) heading += " - RELECTURE : " + doctor_name(state, region.edited_by);
+  if (region.text.kind == ReportKind::preliminary) heading += " - PROVISOIRE";
+  if (has_event(exam, EventKind::procedure_changed, region.text.index))
+    heading += " - RÉDIGÉ AVANT UNE MODIFICATION DE LA DEMANDE";
+  return heading + '\n' + std::string(without_blank_ends(region.text.text));
+}
+
+Report whole_report(const State& state, const Exam& exam, Report basis) {
+  const std::string missing = missing_regions(state, exam);
+  basis.text = missing.empty() ? "" : std::string(incomplete_notice) + missing + '.';
+  basis.critical.clear();
+  const bool is_alone = missing.empty() && exam.regions.size() == 1;  // the others were cancelled
+  for (const RegionText& region : exam.regions) {
+    append_paragraph(basis.text, is_alone ? region.text.text : region_section(state, exam, region));
+    for (const std::string_view finding : findings_in(region.text.critical))
+      add_finding(basis.critical, finding);
+  }
+  return basis;
+}
+
+Report with_regions(const State& state, Exam& exam, Report text, PersonId drafted_by) {
+  if (!is_split(state, exam) || text.kind == ReportKind::withdrawal) return text;
+  collect_earlier_texts(state, exam);
+  const PersonId author = drafted_by ? drafted_by : text.author;
+  if (text.kind == ReportKind::addendum) {
+    store_addendum(exam, text, author);
+    return text;
+  }
+  if (text.kind == ReportKind::correction || (drafted_by && main_text(exam))) {
+    store_edited_report(exam, text, author);
+  } else {
+    store_main_text(exam, text);
+  }
+  return whole_report(state, exam, std::move(text));
+}
+
+}  // namespace vigie::room

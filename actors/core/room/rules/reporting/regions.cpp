@@ -1,0 +1,80 @@
+// Delivers the text of a region (T59): in a preliminary report, or in an addendum if another room
+// has signed the exam without it.
+#include <algorithm>
+#include <utility>
+
+#include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/reports.hpp"
+
+#include "actors/core/room/rules/shared_readings.hpp"
+
+namespace vigie::room {
+namespace {
+
+void add_region_to_signed(Context& ctx, Exam& exam, const RegionText& region) {
+  if (region.text.kind == ReportKind::preliminary) return;
+  if (std::ranges::count(exam.reports, region.text.id, [](const Report& r) {
+        return r.kind == ReportKind::preliminary ? ReportId{} : r.id;
+      }) > 0)
+    return;
+  Report text = region.text;
+  text.version = {};
+  text.index = ctx.index;
+  const bool needs_person = region.awaits_review || is_withdrawn(exam) || !has_space_for_text(exam);
+  if (needs_person) return (void)keep_late(ctx, exam, std::move(text));
+  if (!store_region_text(ctx.state, exam, region)) return;
+  text.kind = ReportKind::addendum;
+  text.text = region_section(
+      ctx.state, exam, *std::ranges::find(exam.regions, region.reading, &RegionText::reading));
+  add_version(ctx, exam, std::move(text));
+}
+
+void add_region(Context& ctx, Exam& exam, const RegionText& region) {
+  if (is_final(exam.state)) return add_region_to_signed(ctx, exam, region);
+  if (is_open(exam) && store_region_text(ctx.state, exam, region))
+    send_preliminary(ctx, exam, whole_report(ctx.state, exam, region.text));
+}
+
+const Report* last_version(const Exam& exam) {
+  const auto found =
+      std::ranges::find_if(exam.reports.rbegin(), exam.reports.rend(), is_version, &Report::kind);
+  return found == exam.reports.rend() ? nullptr : &*found;
+}
+
+bool has_region_text(const Exam& exam, const RegionText& region) {
+  return std::ranges::any_of(exam.regions, [&](const RegionText& one) {
+    return one.reading == region.reading && one.text.at >= region.text.at &&
+           one.text.kind >= region.text.kind;
+  });
+}
+
+}  // namespace
+
+void deliver_region(Context& ctx, const Exam& child, const Report& text) {
+  if (child.purpose != Purpose::region || !levels::joins_regions(ctx.level())) return;
+  if (ctx.state.exams().find(child.parent))
+    add_region(ctx, ctx.state.edit_exam(child.parent), region_text_of(ctx.state, child, text));
+}
+
+void join_regions(Context& ctx, Exam& exam, const Exam& local) {
+  if (exam.regions.empty() && local.regions.empty()) return;
+  std::vector<RegionText> others = local.regions;
+  for (RegionText& region : others) region.text.index = ctx.index;
+  const Report *ours = last_version(exam), *theirs = last_version(local);
+  const bool is_adopted = ours && theirs && ours->id == theirs->id;
+  if (theirs && !is_adopted) return;  // it is a late report, with all its regions
+  if (is_adopted) std::swap(others, exam.regions);
+  const bool is_doubtful = !is_adopted && is_other_exam(ctx, exam, local);
+  for (RegionText& region : others) {
+    if (has_region_text(exam, region) || (!region.reading && !is_open(exam))) continue;
+    region.text.version = {};
+    is_doubtful ? (void)keep_late(ctx, exam, region.text) : add_region(ctx, exam, region);
+  }
+  // The local room's preliminary report must not replace one that has more regions.
+  const Report* newest = preliminary_of(exam);
+  if (!is_open(exam) || exam.regions.empty() || !newest || newest->index != ctx.index) return;
+  if (local.regions.empty() && !is_doubtful) (void)with_regions(ctx.state, exam, *newest);
+  send_preliminary(ctx, exam, whole_report(ctx.state, exam, *newest));
+}
+
+}  // namespace vigie::room

@@ -1,0 +1,115 @@
+// A signed text that waits for a review, a region or a mandatory opinion (T60).
+//
+// Its author is free meanwhile. The exam stays PRELIMINARY and keeps its reader and epoch, so its
+// events still reach the author, who can sign it again at any time.
+#include <algorithm>
+#include <utility>
+
+#include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/reports.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
+#include "messages/types/node/region_headings.hpp"
+
+namespace vigie::room {
+namespace {
+
+/// An author who has had no other exam since gets it back at once, and any other gets an offer.
+void return_to_author(Context& ctx, Exam& exam) {
+  const Session* session = ctx.state.sessions().find(exam.reader_session);
+  const bool is_waiting = session && session->live && session->submitted == exam.id;
+  if (is_waiting) {
+    Session& author = ctx.state.edit_session(session->id);
+    author.exam = std::exchange(author.submitted, {});
+    exam.submission = {};
+    enter(ctx, exam, ExamState::preliminary);
+    ctx.state.reindex(author);
+  } else {
+    leave_hand(ctx, exam);
+    return_to_waiting(ctx, exam);
+    if (session && session->live && exam.urgency != Urgency::p0)
+      reserve(ctx, exam, session->person);
+  }
+  record(ctx, exam, EventKind::report_returned).session = session ? session->id : SessionId{};
+}
+
+bool must_sign_again(const Exam& exam) {
+  if (exam.submission.needs_author) return true;
+  // Only regions complete a report without its author.
+  const RegionText* main = main_text(exam);
+  if (!main || main->text.kind == ReportKind::preliminary) return true;
+  // The text was written for another request, or for fewer images.
+  return has_event(exam, EventKind::procedure_changed, exam.submission.since) ||
+         has_event(exam, EventKind::images_added, exam.submission.since);
+}
+
+bool repeats(const Attempt& ctx, const Sign& command, const Report& text) {
+  return text.author == ctx.by && text.critical == command.critical &&
+         without_blank_ends(text.text) == without_blank_ends(command.text);
+}
+
+Answer refusal_for(const Exam& exam, Errc code, Why why) {
+  Answer answer = done(exam);
+  answer.code = code;
+  explain(answer, why);
+  return answer;
+}
+
+}  // namespace
+
+void submit_report(Context& ctx, Exam& exam) {
+  if (!levels::frees_waiting_author(ctx.level()) || exam.state != ExamState::preliminary ||
+      !has_open_mandatory(ctx.state, exam))
+    return;
+  const bool was_submitted = is_submitted(exam);
+  if (!was_submitted) take_from_reader(ctx, exam);
+  exam.submission = {ctx.index};
+  if (was_submitted) return;
+  ctx.state.edit_session(exam.reader_session).submitted = exam.id;
+  next_for(ctx, exam.reader_session);
+}
+
+void advance_submission(Context& ctx, Exam& exam) {
+  if (!is_submitted(exam) || has_open_mandatory(ctx.state, exam)) return;
+  if (must_sign_again(exam)) return return_to_author(ctx, exam);
+  const RegionText& main = *main_text(exam);
+  Report report = main.text;
+  if (main.edited_by) report.author = main.edited_by;
+  if (needs_supervision(ctx.state, exam, report.author, report)) {
+    if (!require_reading(ctx, exam, Purpose::supervision)) return_to_author(ctx, exam);
+    return;
+  }
+  report.index = ctx.index;
+  report.at = ctx.at;
+  validate(ctx, exam, whole_report(ctx.state, exam, std::move(report)));
+}
+
+void require_author(Context& ctx, const Exam& child) {
+  const Exam* parent = child.is_mandatory ? ctx.state.exams().find(child.parent) : nullptr;
+  if (parent && is_submitted(*parent))
+    ctx.state.edit_exam(parent->id).submission.needs_author = true;
+}
+
+Refusal check_repeated_signature(const Attempt& ctx, const Exam& exam, const Sign& command) {
+  const RegionText* main = main_text(exam);
+  if (is_submitted(exam)) {
+    // Its author has another exam by now. The usual reply would make the program wait for this one.
+    const Session* session = ctx.state.sessions().find(ctx.session);
+    const bool has_moved_on = session && session->submitted != exam.id;
+    const Report* waiting = main ? &main->text : preliminary_of(exam);
+    if (has_moved_on && waiting && repeats(ctx, command, *waiting))
+      return refusal_for(exam, Errc::not_holder, Why::kept_preliminary);
+  }
+  if (!is_final(exam.state)) return {};
+  if (main && repeats(ctx, command, main->text)) return done_again(exam);
+  for (const auto& [id, draft] : exam.countersignatures) {
+    if (draft.kind != ReportKind::final_ || !repeats(ctx, command, draft)) continue;
+    const auto version = std::ranges::find(exam.reports, ReportKind::final_, &Report::kind);
+    return version->text == draft.text ? done_again(exam)
+                                       : refusal_for(exam, Errc::already_final, Why::countersigned);
+  }
+  return {};
+}
+
+}  // namespace vigie::room

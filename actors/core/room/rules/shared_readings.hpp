@@ -1,0 +1,91 @@
+// How the texts of several doctors reach the hospital, from level 12 on (T59 to T62). The sources
+// are in rules/reporting.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "actors/core/room/rules/context.hpp"
+
+namespace vigie::room {
+
+// region_texts.cpp: builds the report of a split exam. These work on a copy too.
+/// A colleague is reading one of the exam's regions, or has read it.
+bool is_split(const State& state, const Exam& exam);
+/// The text of the exam's own reader; nullptr: there is none.
+const RegionText* main_text(const Exam& exam);
+RegionText region_text_of(const State& state, const Exam& child, const Report& text);
+/// @return False if the parent already has the signed text of that child exam.
+bool store_region_text(const State& state, Exam& parent, const RegionText& region);
+/// `basis` with the texts and critical marks of all regions.
+Report whole_report(const State& state, const Exam& exam, Report basis);
+/// One region's text under its heading.
+std::string region_section(const State& state, const Exam& exam, const RegionText& region);
+/// Stores a text that is about to be sent, and returns what the hospital gets. Unless the exam is
+/// split, that is the text itself.
+/// @param drafted_by For a countersignature, the author of the reviewed text.
+Report with_regions(const State& state, Exam& exam, Report text, PersonId drafted_by = {});
+
+// regions.cpp
+/// Sends the preliminary or signed text of a region to the hospital.
+void deliver_region(Context& ctx, const Exam& child, const Report& text);
+/// Call after the reports of the exam's copy in a local room have been joined.
+void join_regions(Context& ctx, Exam& exam, const Exam& local);
+
+// submissions.cpp
+inline bool is_submitted(const Exam& exam) { return static_cast<bool>(exam.submission.since); }
+/// Frees the reader, whose signed text has gone out as preliminary. The exam stays theirs.
+void submit_report(Context& ctx, Exam& exam);
+/// Once no mandatory reading is open, makes the report final or returns it to its author.
+void advance_submission(Context& ctx, Exam& exam);
+/// Call when a child exam has ended without adding to its parent's report.
+void require_author(Context& ctx, const Exam& child);
+/// Answers a program that signs the same text again, as it had to below level 12.
+Refusal check_repeated_signature(const Attempt& ctx, const Exam& exam, const Sign& command);
+
+// countersignatures.cpp
+/// The text that this review's reader can edit and sign, with the kind that it will have. Its index
+/// changes whenever the parent gets another text.
+std::optional<Report> draft_to_countersign(const State& state, const Exam& review);
+/// Handles a Sign with `countersigns`.
+Answer countersign(Context& ctx, Exam& review, Report text, const Sign& command);
+
+// critical_marks.cpp
+enum class MarkedText : std::uint8_t {
+  sent,  ///< the event of the report announces the mark
+  unsent,
+  outdated  ///< unsent, and written for an earlier revision of the request
+};
+/// Raises the text's mark on `reading`, or on its parent. The same mark on the same text is raised
+/// once.
+void raise_mark(Context& ctx, Exam& reading, const Report& text,
+                MarkedText as = MarkedText::unsent);
+/// The exam on which this one's marks are raised. A command can name either.
+const Exam& marked_exam(const State& state, const Exam& exam);
+void await_critical_ack(Context& ctx, Exam& exam);
+inline bool is_settled(const Exam& exam, const CriticalMark& mark) {
+  return mark.is_settled || !has(exam.flags, ExamFlag::critical);
+}
+/// Settles the marks that the caller knew. @return Whether none is left.
+bool settle_phoned_marks(const Context& ctx, Exam& exam, LogIndex seen);
+void join_marks(Context& ctx, Exam& exam, const Exam& local);
+/// Several findings in one mark are separated by " ; ". Each is added once, while there is space.
+void add_finding(std::string& findings, std::string_view finding);
+std::vector<std::string_view> findings_in(std::string_view findings);
+
+// answers.cpp
+/// The signed text of a child exam; nullptr: there is none.
+const Report* answer_of(const Exam& child);
+/// The entry of the newest text that the exam's hospital has, or of its newest critical mark.
+LogIndex newest_result(const Exam& exam);
+/// The same over the exam's whole family. Commands return it as `seen`.
+LogIndex result_index(const State& state, const Exam& exam);
+/// Passes a review or an opinion that has just been signed to the person who needs it.
+void deliver_answer(Context& ctx, Exam& parent, Exam& child);
+void mark_answers_read(Context& ctx, const Exam& parent, Role by, LogIndex through);
+/// Opens or closes the task unread_answer.
+void update_answer_task(Context& ctx, Exam& parent);
+
+}  // namespace vigie::room

@@ -1,0 +1,53 @@
+// The lines that the room writes into the report of a split exam (T59). They are part of level 12.
+//
+//   COMPTE RENDU INCOMPLET. Lecture en cours : RÉGION RACHIS.
+//   AUTRES RÉGIONS - LECTURE : NAME (RPPS NUMBER) - RELECTURE : NAME (RPPS NUMBER)
+//   RÉGION THORAX - LECTURE : NAME (RPPS NUMBER) - PROVISOIRE
+#pragma once
+
+#include <algorithm>
+#include <string_view>
+#include <vector>
+
+namespace vigie {
+
+inline constexpr std::string_view incomplete_notice = "COMPTE RENDU INCOMPLET. Lecture en cours : ";
+inline constexpr std::string_view other_regions_title = "AUTRES RÉGIONS";
+inline constexpr std::string_view region_title_start = "RÉGION ";
+inline constexpr std::string_view region_reader_label = " - LECTURE : ";
+
+struct RegionBlock {
+  std::string_view heading;  ///< the whole line; empty for the text before the first heading
+  std::string_view text;     ///< without the blank lines around it
+
+  std::string_view title() const { return heading.substr(0, heading.find(region_reader_label)); }
+};
+
+inline bool is_region_heading(std::string_view line) {
+  return (line.starts_with(region_title_start) || line.starts_with(other_regions_title)) &&
+         line.find(region_reader_label) != line.npos;
+}
+
+inline std::string_view without_blank_ends(std::string_view text) {
+  constexpr std::string_view blanks = " \t\r\n";
+  text.remove_prefix(std::min(text.find_first_not_of(blanks), text.size()));
+  return text.substr(0, text.find_last_not_of(blanks) + 1);
+}
+
+/// The first block has no heading, and may be empty. An ordinary report has no other.
+inline std::vector<RegionBlock> region_blocks(std::string_view text) {
+  std::vector<RegionBlock> blocks(1);
+  std::size_t begin = 0;
+  for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
+    end = std::min(text.find('\n', at), text.size());
+    const std::string_view line = without_blank_ends(text.substr(at, end - at));
+    if (!is_region_heading(line)) continue;
+    blocks.back().text = without_blank_ends(text.substr(begin, at - begin));
+    blocks.push_back({line, {}});
+    begin = end;
+  }
+  blocks.back().text = without_blank_ends(text.substr(begin));
+  return blocks;
+}
+
+}  // namespace vigie
