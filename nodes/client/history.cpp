@@ -192,7 +192,8 @@ void History::answer(BootTime t, SessionId session, Incarnation incarnation, con
   number("index", answer.index.value);
   if (answer.exam) number("exam", answer.exam.value);
   if (answer.epoch.index != 0) epoch(answer.epoch);
-  if (answer.reason.why == Why::request_changed) (key("held"), lines_ += "true");
+  if (answer.reason.why == Why::request_changed || answer.reason.why == Why::reviewed_text_changed)
+    (key("held"), lines_ += "true");
   if (answer.duplicate) (key("duplicate"), lines_ += "true");
   if (answer.session) hex("attached", answer.session.value);
   if (answer.incarnation) number("as", answer.incarnation.value);

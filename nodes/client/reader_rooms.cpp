@@ -31,6 +31,7 @@ void ReaderRooms::set_active(RoomKind room) {
 bool ReaderRooms::is_occupied_by(RoomKind room) const {
   const Side& there = side(room);
   if (!there.state || !there.state->card || there.is_finished) return false;
+  if (there.state->is_submitted) return false;
   return !there.state->is_offered() || room == active_;
 }
 
@@ -70,7 +71,8 @@ std::optional<ReaderState> ReaderRooms::state() const {
   const Side& there = side(is_merging_ && side(serving()).state ? serving() : RoomKind::shared);
   std::optional<ReaderState> shown = there.state;
   if (!shown) return shown;
-  if (there.is_stored || (is_merging_ && !shown_)) shown->card = nullptr;
+  const bool is_hidden = there.is_stored || (is_merging_ && !shown_);
+  if (is_hidden && !shown->is_submitted) shown->card = nullptr;
   if (is_merging_ || shown->off_duty == OffDuty::none) shown->off_duty = off_duty_;
   if (!is_merging_) return shown;
   shown->mode = mode();

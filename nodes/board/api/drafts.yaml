@@ -14,7 +14,9 @@ paths:
         x-optional: [kind, templates]
         properties:
           text: {type: string}
-          kind: {type: string, description: "With `correction`, the text is also compared with the report that it replaces."}
+          kind:
+            type: string
+            description: With `correction` or `countersign`, the text is also compared with the one that it replaces.
           templates:
             type: array
             description: Up to 8 templates from which the text may have been begun.
@@ -70,18 +72,23 @@ components:
       schema: {type: integer, format: int64}
   schemas:
     ReadBack:
-      x-optional: [questions, critical]
+      x-optional: [questions, critical, seen]
       properties:
         text: {type: string}
         altered: {type: boolean, description: It differs from the text as typed.}
         warnings:
           type: array
-          description: What the author should confirm. Ignore `critical_lost` if the correction stays critical.
+          description: What the author should confirm. Ignore `critical_lost` if the new text stays critical.
           items:
             type: string
-            enum: [opposite_side, sides_differ, normal_conclusion, empty_conclusion, unfilled_field, unread_message, critical_lost, cancel_asked]
+            enum: [opposite_side, sides_differ, normal_conclusion, empty_conclusion, unfilled_field, unread_message, critical_lost, cancel_asked,
+                   colleague_answer, region_unread]
         questions: {type: object, additionalProperties: {type: string}, description: Each warning in words.}
-        critical: {type: string, description: The critical finding of the report that a correction replaces.}
+        critical: {type: string, description: The critical finding of the text that a correction or a countersignature replaces.}
+        seen:
+          type: integer
+          format: int64
+          description: Once the author has confirmed the questions, send it as `seen` in `sign` or `revise_report`.
         unfilled_fields:
           type: array
           description: "Template fields that are left in the text, such as `[taille]`; the first 20."

@@ -33,7 +33,9 @@ std::vector<Event> most_urgent(std::vector<Event> view) {
   return view;
 }
 
-bool holds_exam(const ReaderState& state) { return state.card && !state.is_offered(); }
+bool holds_exam(const ReaderState& state) {
+  return state.card && !state.is_offered() && !state.is_submitted;
+}
 
 constexpr const char* mode_names[] = {"off", "free", "away", "rest"};
 constexpr Millis session_grace{5'000};  ///< a page that is loaded again takes less

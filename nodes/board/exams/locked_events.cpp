@@ -33,9 +33,9 @@ Json locked_event(const Json& event) {
 }
 
 Json locked_reader(const Json& reader) {
-  Json kept =
-      only_members(reader, {"as_of", "at", "session", "person", "site", "mode", "accept",
-                            "off_duty", "is_in_contact", "awaits_review", "set_aside", "lease_ms"});
+  Json kept = only_members(
+      reader, {"as_of", "at", "session", "person", "site", "mode", "accept", "off_duty",
+               "is_in_contact", "awaits_review", "set_aside", "lease_ms", "is_submitted"});
   if (reader.contains("card")) kept["card"] = locked_card(reader["card"]);
   return kept;
 }

@@ -185,12 +185,14 @@ export type ReadBack = {
   text: string;
   /** It differs from the text as typed. */
   altered: boolean;
-  /** What the author should confirm. Ignore `critical_lost` if the correction stays critical. */
-  warnings: Array<"opposite_side" | "sides_differ" | "normal_conclusion" | "empty_conclusion" | "unfilled_field" | "unread_message" | "critical_lost" | "cancel_asked">;
+  /** What the author should confirm. Ignore `critical_lost` if the new text stays critical. */
+  warnings: Array<"opposite_side" | "sides_differ" | "normal_conclusion" | "empty_conclusion" | "unfilled_field" | "unread_message" | "critical_lost" | "cancel_asked" | "colleague_answer" | "region_unread">;
   /** Each warning in words. */
   questions?: { [key: string]: string };
-  /** The critical finding of the report that a correction replaces. */
+  /** The critical finding of the text that a correction or a countersignature replaces. */
   critical?: string;
+  /** Once the author has confirmed the questions, send it as `seen` in `sign` or `revise_report`. */
+  seen?: number;
   /** Template fields that are left in the text, such as `[taille]`; the first 20. */
   unfilled_fields: Array<string>;
   request_warnings?: RequestWarnings;
