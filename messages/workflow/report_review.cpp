@@ -90,6 +90,7 @@ ReportFile report_file(const replies::ExamDetail& exam) {
   }
   if (!exam.whole_text.empty() && is_final(exam.state)) file.report = exam.whole_text;
   if (exam.countersign) {
+    file.is_draft = true;
     file.report = exam.countersign->text;
     file.critical = exam.countersign->critical;
   }
@@ -143,6 +144,15 @@ Result<ReportReview> review_report(const ReportFile& file, std::string_view type
   if (!file.unread.empty()) {
     ask("unread_message", "UNREAD MESSAGE from {}: “{}”", "MESSAGE NON LU de {} : « {} »",
         file.unread.back().from, hl7::shortened(file.unread.back().text, quoted_bytes));
+  }
+  // A remark such as "D'accord" must not become the report.
+  constexpr std::size_t remark_bytes_max = 40;
+  const std::size_t expected_bytes =
+      std::max(file.report.size() / 2, std::min(file.report.size(), remark_bytes_max));
+  if (is_correction && file.is_draft && typed.size() < expected_bytes &&
+      support::trim(typed) != support::trim(file.report)) {
+    ask("replaces_report", "this shorter text REPLACES the author's, and goes to the hospital",
+        "ce texte plus court REMPLACE celui de l'auteur, et part à l'hôpital");
   }
   if (is_correction && !file.critical.empty()) {
     ask(critical_lost, "this correction REMOVES THE CRITICAL MARK ({})",

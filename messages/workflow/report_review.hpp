@@ -21,7 +21,8 @@ struct ReportFile {
   std::string critical = {};  ///< the critical finding that `report` is marked with
   bool is_cancel_asked = false;
   std::vector<replies::OpinionRow> readings = {};  ///< of colleagues
-  LogIndex seen = {};  ///< for Sign::seen, once the questions are confirmed
+  LogIndex seen = {};     ///< for Sign::seen, once the questions are confirmed
+  bool is_draft = false;  ///< `report` is a text to countersign
 };
 ReportFile report_file(const replies::ExamDetail& exam);
 

@@ -35,7 +35,8 @@ bool has_news_for(const View& v, const Exam& e, PersonId author) {
   const bool is_author =
       std::ranges::count(e.reports, author, &Report::author) > 0 || room::is_author(e, author);
   const bool is_marker = std::ranges::count(e.critical_marks, author, &CriticalMark::author) > 0;
-  if (is_marker && has(e.flags, ExamFlag::critical)) return true;
+  const bool has_left_it = is_author && (e.submission.since || e.reader != author);
+  if ((is_marker || has_left_it) && has(e.flags, ExamFlag::critical)) return true;
   if (is_author && e.answer_for == Role::reader && room::has_task(e, TaskKind::unread_answer))
     return true;
   if (has_edited_draft(e, author)) return true;

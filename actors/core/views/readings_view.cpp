@@ -18,23 +18,21 @@ std::vector<replies::OpinionRow> opinions_of(const View& v, const Exam& parent) 
     const auto question = std::ranges::find(
         child->notes, static_cast<std::uint8_t>(EventKind::read_asked), &Note::event);
     const bool has_question = question != child->notes.end();
-    const auto answer = std::ranges::find(child->reports, ReportKind::final_, &Report::kind);
-    const bool has_answer = answer != child->reports.end();
+    const Report* answer = room::answer_of(*child);
     opinions.push_back({.exam = exam_number(v.directory, id),
                         .purpose = child->purpose,
                         .state = child->state,
                         .question = has_question ? question->text : std::string(),
                         .asked_by = v.person(has_question ? question->by : PersonId{}),
                         .reader = v.person(child->reader),
-                        .text = has_answer ? answer->text : std::string(),
+                        .text = answer ? answer->text : std::string(),
                         .at = v.utc(child->signed_at)});
     replies::OpinionRow& row = opinions.back();
     if (child->purpose == Purpose::region) row.region = child->request.region;
-    if (!has_answer) continue;
+    if (!answer) continue;
     row.critical = answer->critical;
     if (child->is_answer_unread) row.unread_by = child->answer_for;
-    row.countersigned =
-        std::ranges::count(parent.countersignatures, answer->id, &Countersignature::report) > 0;
+    row.countersigned = room::is_countersignature(parent, *answer);
   }
   return opinions;
 }
@@ -55,9 +53,8 @@ std::string unsent_text_of(const View& v, const Exam& exam, const CriticalMark& 
     for (const auto* texts : {&reading->reports, &reading->held_texts}) {
       for (const Report& text : *texts) {
         if (text.critical.empty() || room::hash_of(text.text) != mark.text) continue;
-        const bool joins_report =
-            reading == &exam || reading->purpose == Purpose::region ||
-            std::ranges::count(exam.countersignatures, text.id, &Countersignature::report) > 0;
+        const bool joins_report = reading == &exam || reading->purpose == Purpose::region ||
+                                  room::is_countersignature(exam, text);
         if (joins_report && texts == &reading->reports && text.kind != ReportKind::late) return {};
         found = text.text;
       }

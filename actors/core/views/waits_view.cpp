@@ -13,6 +13,7 @@
 #include "messages/support/text.hpp"
 #include "messages/types/base/limits.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/node/region_headings.hpp"
 
 namespace vigie::views {
 namespace {
@@ -86,6 +87,18 @@ std::string shortened_report(const std::string& text) {
   return text.substr(0, end) + "…";
 }
 
+/// Each region is shortened by itself, so that the caller sees all of them.
+std::string shortened_regions(const std::string& text) {
+  const std::vector<RegionBlock> blocks = region_blocks(text);
+  if (blocks.size() == 1) return shortened_report(text);
+  std::vector<std::string> lines;
+  for (const RegionBlock& block : blocks) {
+    lines.emplace_back(block.heading);
+    lines.push_back(shortened_report(std::string(block.text)));
+  }
+  return support::join_filled(lines, "\n");
+}
+
 /// The text that stands, followed by its addenda.
 std::vector<CallItem> results_to_say(const Exam& exam, Extent extent) {
   std::vector<CallItem> items;
@@ -98,7 +111,7 @@ std::vector<CallItem> results_to_say(const Exam& exam, Extent extent) {
                              : report.kind == ReportKind::correction ? CallSubject::correction
                                                                      : CallSubject::report;
     items.push_back({kind, Role::requester,
-                     extent == Extent::details ? report.text : shortened_report(report.text)});
+                     extent == Extent::details ? report.text : shortened_regions(report.text)});
   }
   return items;
 }

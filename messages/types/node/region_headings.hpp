@@ -50,4 +50,11 @@ inline std::vector<RegionBlock> region_blocks(std::string_view text) {
   return blocks;
 }
 
+/// Empty if `text` has no region with that title.
+inline std::string_view words_under(std::string_view title, std::string_view text) {
+  const std::vector<RegionBlock> blocks = region_blocks(text);
+  const auto found = std::ranges::find(blocks, title, &RegionBlock::title);
+  return found == blocks.end() ? std::string_view{} : found->text;
+}
+
 }  // namespace vigie

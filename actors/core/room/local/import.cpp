@@ -13,6 +13,7 @@
 #include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/notices.hpp"
+
 #include "actors/core/room/rules/twins.hpp"
 
 namespace vigie::room {
@@ -143,8 +144,10 @@ ExamId create_child(Context& ctx, const Arrival& arrival) {
   if (is_listed) ctx.state.edit_exam(parent->id).children.push_back(id);
   Exam& child = ctx.state.edit_exam(id);
   if (is_open(child) && !is_needed) cancel_exam(ctx, child, "parent");
-  if (!is_listed && std::exchange(child.is_answer_unread, false))
-    open_conflict(ctx, child, "avis non lu, rendu en autonomie");
+  if (!is_listed && !child.reports.empty() && levels::tracks_answers(ctx.level())) {
+    child.is_answer_unread = false;
+    open_conflict(ctx, child, "lecture rendue en autonomie, absente de l'examen d'origine");
+  }
   return id;
 }
 
@@ -153,6 +156,13 @@ void park_new_reports(Context& ctx, ExamId closed, const Arrival& arrival) {
   for (const Report& held : arrival.exam.held_texts)
     texts.emplace_back(held).kind = ReportKind::late;
   for (Report& report : texts) {
+    const bool has_open_mark = !report.critical.empty() &&
+                               has(arrival.exam.flags, ExamFlag::critical) &&
+                               levels::raises_every_mark(ctx.level());
+    if (has_open_mark && !is_version(report.kind)) {
+      report.kind = ReportKind::late;
+      report.settled = false;
+    }
     const bool is_signed = report.kind != ReportKind::preliminary && !report.settled;
     if (!is_signed || arrival.has_brought(report.id)) continue;
     const Session* author = ctx.state.session_of(report.author, Role::reader);

@@ -304,7 +304,10 @@ void join_tasks(Context& ctx, Exam& exam, const Arrival& arrival) {
   }
   if (is_ended_unread(exam.state)) return;
   if (has(local.flags, ExamFlag::other_patient)) set_flag(exam, ExamFlag::other_patient, true);
-  if (has(local.flags, ExamFlag::critical) && (!arrival.before || exam.critical.empty())) {
+  // An unsettled mark has been joined with the reports.
+  const bool is_unjoined = has(local.flags, ExamFlag::critical) &&
+                           std::ranges::all_of(local.critical_marks, &CriticalMark::is_settled);
+  if (is_unjoined && (!arrival.before || exam.critical.empty())) {
     Report finding;
     finding.critical = local.critical;
     raise_critical(ctx, exam, finding);

@@ -12,6 +12,7 @@
 namespace vigie::room {
 
 // region_texts.cpp: builds the report of a split exam. These work on a copy too.
+void append_addendum(Report& text, const Report& addendum);
 /// A colleague is reading one of the exam's regions, or has read it.
 bool is_split(const State& state, const Exam& exam);
 /// The text of the exam's own reader; nullptr: there is none.
@@ -21,8 +22,8 @@ RegionText region_text_of(const State& state, const Exam& child, const Report& t
 bool store_region_text(const State& state, Exam& parent, const RegionText& region);
 /// `basis` with the texts and critical marks of all regions.
 Report whole_report(const State& state, const Exam& exam, Report basis);
-/// One region's text under its heading.
-std::string region_section(const State& state, const Exam& exam, const RegionText& region);
+/// The correction has a colleague's region as it was before they corrected it.
+bool has_replaced_region(const Exam& exam, PersonId author, std::string_view correction);
 /// Stores a text that is about to be sent, and returns what the hospital gets. Unless the exam is
 /// split, that is the text itself.
 /// @param drafted_by For a countersignature, the author of the reviewed text.
@@ -44,11 +45,13 @@ void advance_submission(Context& ctx, Exam& exam);
 void require_author(Context& ctx, const Exam& child);
 /// Answers a program that signs the same text again, as it had to below level 12.
 Refusal check_repeated_signature(const Attempt& ctx, const Exam& exam, const Sign& command);
+Refusal check_repeated_signature(const Attempt& ctx, const Exam& exam, const ReviseReport& command);
 
 // countersignatures.cpp
 /// The text that this review's reader can edit and sign, with the kind that it will have. Its index
 /// changes whenever the parent gets another text.
 std::optional<Report> draft_to_countersign(const State& state, const Exam& review);
+bool is_countersignature(const Exam& parent, const Report& answer);
 /// Handles a Sign with `countersigns`.
 Answer countersign(Context& ctx, Exam& review, Report text, const Sign& command);
 
@@ -67,6 +70,10 @@ const Exam& marked_exam(const State& state, const Exam& exam);
 void await_critical_ack(Context& ctx, Exam& exam);
 inline bool is_settled(const Exam& exam, const CriticalMark& mark) {
   return mark.is_settled || !has(exam.flags, ExamFlag::critical);
+}
+/// A finding must be phoned, even if the exam has been cancelled.
+inline bool has_open_mark(const Exam& exam) {
+  return has(exam.flags, ExamFlag::critical) && !exam.critical_marks.empty();
 }
 /// Settles the marks that the caller knew. @return Whether none is left.
 bool settle_phoned_marks(const Context& ctx, Exam& exam, LogIndex seen);

@@ -89,6 +89,25 @@ TEST(Filters, RelaxingOpensSkillsThenTheOverflowGroupButNeverTheAge) {
   EXPECT_EQ(filter_for(d, exam, view), Filter::age);
 }
 
+TEST(Filters, FromLevel12ThePaediatricSkillIsPreferredAndOnlyAPrivilegeForbids) {
+  const Directory d = two_centres();
+  Exam exam = ct();
+  exam.request.age_class = AgeClass::child;
+  ReaderView general = reader(1);
+  general.may_read_children = true;
+  ReaderView paediatric = general;
+  paediatric.skills.add(Skill::paediatric);
+  EXPECT_EQ(filter_for(d, exam, general), Filter::skill);
+  exam.relax_step = 1;
+  EXPECT_EQ(filter_for(d, exam, general), Filter::eligible);
+  const ExamView view{&exam, {}, {}};
+  EXPECT_LT(score(view, paediatric, {}).total(), score(view, general, {}).total());
+  std::vector<Privilege> adults = *general.privileges;
+  adults[0].ages.add(AgeClass::adult);
+  paediatric.privileges = &adults;
+  EXPECT_EQ(filter_for(d, exam, paediatric), Filter::privileges);
+}
+
 TEST(Filters, AnExamWithoutAGroupMayBeReadEverywhere) {
   Exam exam = ct();
   exam.group = {};

@@ -11,6 +11,7 @@
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/notices.hpp"
 #include "actors/core/room/rules/reports.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
 
 namespace vigie::room {
 namespace {
@@ -232,8 +233,11 @@ void close(Context& ctx, Exam& exam) {
 
 /// Only the shared room closes exams, and not before the duty head has seen what a cut has left.
 bool stays_in_room(const Exam& exam) {
-  return exam.local.room || has_pending_instruction(exam) || exam.has_open_child ||
-         exam.is_answer_unread || std::ranges::any_of(exam.tasks, outlasts_exam);
+  // For a withdrawn report, the closing time opens the task new_report instead.
+  if (exam.has_open_child && !is_withdrawn(exam)) return true;
+  if (exam.is_answer_unread || has_open_mark(exam)) return true;
+  return exam.local.room || has_pending_instruction(exam) ||
+         std::ranges::any_of(exam.tasks, outlasts_exam);
 }
 
 /// A notice that is not acknowledged keeps its exam in the room until support closes its task.

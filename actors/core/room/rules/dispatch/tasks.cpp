@@ -1,6 +1,5 @@
 // Tasks and notes: what somebody has to do about an exam, and why somebody did what he did.
 #include <algorithm>
-#include <functional>
 
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/context.hpp"
@@ -95,7 +94,12 @@ void close_task(Context& ctx, Exam& exam, TaskKind kind) {
   if (kind == TaskKind::review_change || kind == TaskKind::ack_change) resume_resend(ctx, exam);
 }
 
-void drop_tasks(Exam& exam) { std::erase_if(exam.tasks, std::not_fn(outlasts_exam)); }
+void drop_tasks(Exam& exam) {
+  std::erase_if(exam.tasks, [&](const Task& task) {
+    const bool is_for_mark = task.kind == TaskKind::critical_result && has_open_mark(exam);
+    return !is_for_mark && !outlasts_exam(task);
+  });
+}
 
 FedTime task_due(const Exam& exam) {
   FedTime first;

@@ -69,7 +69,12 @@ Answer keep_until_read(Context& ctx, Exam& exam, Report report) {
   const bool waits = levels::reviews_each_text(ctx.level()) &&
                      exam.state == ExamState::preliminary && before &&
                      is_same_text(*before, report);
-  if (!waits || is_split(ctx.state, exam)) keep_preliminary(ctx, exam, std::move(report));
+  const RegionText* main = main_text(exam);
+  const bool waits_as_region = is_submitted(exam) && main && main->text.kind == report.kind &&
+                               is_same_text(main->text, report) &&
+                               !has_event(exam, EventKind::procedure_changed, main->text.index);
+  if (is_split(ctx.state, exam) ? !waits_as_region : !waits)
+    keep_preliminary(ctx, exam, std::move(report));
   submit_report(ctx, exam);
   return not_sent(exam, has_reading ? Errc::wrong_state : Errc::limit_reached,
                   {Why::kept_preliminary});
@@ -85,6 +90,8 @@ void send_report(Context& ctx, Exam& exam, Report report) {
     const auto slot = late_report_slot(ctx, exam, report);
     report = std::move(*slot);
     exam.reports.erase(slot);
+    // As an answer it is new, although it was stored earlier.
+    if (exam.parent && levels::tracks_answers(ctx.level())) report.index = ctx.index;
     validate(ctx, exam, with_regions(ctx.state, exam, std::move(report)));
     review_results(ctx, exam);
     return clear_late_flag(exam);

@@ -7,11 +7,6 @@
 namespace vigie::room {
 namespace {
 
-/// The reviewer has countersigned.
-bool has_become_report(const Exam& parent, const Report& answer) {
-  return std::ranges::count(parent.countersignatures, answer.id, &Countersignature::report) > 0;
-}
-
 bool repeats_authors_text(const Exam& parent, const Report& answer) {
   const auto is_same = [&](const Report& text) {
     return !text.settled && text.text == answer.text && text.critical == answer.critical;
@@ -58,7 +53,13 @@ LogIndex result_index(const State& state, const Exam& exam) {
 
 void deliver_answer(Context& ctx, Exam& parent, Exam& child) {
   const Report& answer = *answer_of(child);
-  if (!levels::tracks_answers(ctx.level()) || has_become_report(parent, answer)) return;
+  if (!levels::tracks_answers(ctx.level())) return;
+  if (is_countersignature(parent, answer)) {
+    // While another reading is open, the author can still replace the reviewer's text.
+    child.answer_for = Role::reader;
+    child.is_answer_unread = is_open(parent);
+    return;
+  }
   require_author(ctx, child);
   if (child.answer_for == Role::requester) {
     instruct(

@@ -63,9 +63,7 @@ std::optional<Report> revision_draft(const Exam& exam) {
   Report draft = *first;
   draft.kind = is_correction ? ReportKind::correction : ReportKind::addendum;
   for (const Report* text : texts) {
-    if (text == first || text->kind != ReportKind::addendum) continue;
-    draft.text += "\n\nADDENDUM\n" + text->text;
-    add_finding(draft.critical, text->critical);
+    if (text != first && text->kind == ReportKind::addendum) append_addendum(draft, *text);
   }
   return draft;
 }
@@ -141,6 +139,10 @@ Answer countersign(Context& ctx, Exam& review, Report text, const Sign& command)
                                {Why::cannot_countersign});
   }
   return admit_report(ctx, review, std::move(text), command.revision);
+}
+
+bool is_countersignature(const Exam& parent, const Report& answer) {
+  return std::ranges::count(parent.countersignatures, answer.id, &Countersignature::report) > 0;
 }
 
 }  // namespace vigie::room

@@ -14,6 +14,8 @@
 namespace vigie::room {
 namespace {
 
+constexpr std::string_view addendum_line = "\n\nADDENDUM\n";
+
 std::string region_title(Region region) {
   constexpr std::array names = {"",       "TÊTE",   "COU",         "THORAX", "ABDOMEN ET PELVIS",
                                 "RACHIS", "MEMBRE", "CORPS ENTIER"};
@@ -34,6 +36,16 @@ std::string doctor_name(const State& state, PersonId id) {
   return person->rpps.empty() ? person->name : person->name + " (RPPS " + person->rpps + ')';
 }
 
+std::string region_section(const State& state, const Exam& exam, const RegionText& region) {
+  std::string heading = title_of(exam, region) + std::string(region_reader_label) +
+                        doctor_name(state, region.text.author);
+  if (region.edited_by) heading += " - RELECTURE : " + doctor_name(state, region.edited_by);
+  if (region.text.kind == ReportKind::preliminary) heading += " - PROVISOIRE";
+  if (has_event(exam, EventKind::procedure_changed, region.text.index))
+    heading += " - RÉDIGÉ AVANT UNE MODIFICATION DE LA DEMANDE";
+  return heading + '\n' + std::string(without_blank_ends(region.text.text));
+}
+
 std::vector<const Exam*> region_readings(const State& state, const Exam& exam) {
   std::vector<const Exam*> readings;
   for (const ExamId id : exam.children) {
@@ -50,11 +62,6 @@ RegionText& region_slot(Exam& exam, ExamId reading) {
   const auto found = std::ranges::find(all, reading, &RegionText::reading);
   if (found != all.end()) return *found;
   return *all.insert(reading ? all.end() : all.begin(), RegionText{reading});
-}
-
-void append_addendum(Report& text, const Report& addendum) {
-  text.text += "\n\nADDENDUM\n" + addendum.text;
-  add_finding(text.critical, addendum.critical);
 }
 
 /// Takes in the report from before the split, and regions that were signed below level 12.
@@ -94,15 +101,11 @@ ExamId own_reading(const Exam& exam, PersonId author) {
   return own == exam.regions.end() ? ExamId{} : own->reading;
 }
 
-/// The sender's editor was filled from the report, perhaps before this region was corrected.
-bool is_copy_of_region(const Exam& exam, const RegionText& region, const RegionBlock& block) {
-  if (block.text == without_blank_ends(region.text.text)) return true;
-  return std::ranges::any_of(exam.reports, [&](const Report& earlier) {
-    const auto is_same = [&](const RegionBlock& one) {
-      return one.title() == block.title() && one.text == block.text;
-    };
-    return is_version(earlier.kind) && std::ranges::any_of(region_blocks(earlier.text), is_same);
-  });
+/// An editor that is filled from the last whole version lacks the region's addenda.
+bool is_copy_of_region(const RegionText& region, std::string_view words) {
+  const std::string_view current = without_blank_ends(region.text.text);
+  return current == words ||
+         (current.starts_with(words) && current.substr(words.size()).starts_with(addendum_line));
 }
 
 void append_paragraph(std::string& text, std::string_view more) {
@@ -110,15 +113,26 @@ void append_paragraph(std::string& text, std::string_view more) {
   text += more;
 }
 
-std::string_view without_incomplete_notice(std::string_view text) {
-  if (!text.starts_with(incomplete_notice)) return text;
-  return text.substr(std::min(text.find('\n'), text.size()));
+std::string without_incomplete_notice(std::string text) {
+  const std::size_t at = text.find(incomplete_notice);
+  if (at == text.npos) return text;
+  const std::size_t end =
+      std::min(text.find_first_of(".\n", at + incomplete_notice.size()), text.size());
+  return text.erase(at, end + 1 - at);
+}
+
+std::string common_findings(std::string_view one, std::string_view other) {
+  std::string common;
+  for (const std::string_view finding : findings_in(one)) {
+    if (std::ranges::count(findings_in(other), finding) > 0) add_finding(common, finding);
+  }
+  return common;
 }
 
 void edit_region(RegionText& region, std::string_view words, const Report& by) {
   region.text.text = words;
   region.text.index = by.index;
-  if (by.author != region.text.author) region.edited_by = by.author;
+  region.edited_by = by.author == region.text.author ? PersonId{} : by.author;
 }
 
 /// Applies what `text` says under the headings of other regions than `own`.
@@ -126,15 +140,17 @@ void edit_region(RegionText& region, std::string_view words, const Report& by) {
 std::string distribute_blocks(Exam& exam, ExamId own, const Report& text, bool may_edit) {
   std::string words;
   std::vector<ExamId> handled = {own};
-  for (const RegionBlock& block : region_blocks(without_incomplete_notice(text.text))) {
+  const std::string whole = without_incomplete_notice(text.text);
+  for (const RegionBlock& block : region_blocks(whole)) {
     const auto region = std::ranges::find_if(
         exam.regions, [&](const RegionText& one) { return title_of(exam, one) == block.title(); });
     if (region != exam.regions.end() && std::ranges::count(handled, region->reading) == 0) {
       handled.push_back(region->reading);
-      if (block.text.empty() || is_copy_of_region(exam, *region, block)) continue;
+      if (may_edit && text.critical.empty()) region->text.critical.clear();
+      if (block.text.empty() || is_copy_of_region(*region, block.text)) continue;
       if (may_edit) {
         edit_region(*region, block.text, text);
-        if (text.critical.empty()) region->text.critical.clear();
+        region->text.critical = common_findings(region->text.critical, text.critical);
         continue;
       }
     }
@@ -159,7 +175,12 @@ std::string own_findings(const Exam& exam, const RegionText& own, std::string_vi
 void store_main_text(Exam& exam, Report text) {
   text.text = distribute_blocks(exam, {}, text, false);
   if (text.kind == ReportKind::late) text.kind = ReportKind::final_;
-  region_slot(exam, {}) = {{}, Region::unknown, std::move(text)};
+  RegionText& main = region_slot(exam, {});
+  // The same text must not become newer than its review, unless it confirms a changed request.
+  const bool is_repeat = main.text.text == text.text && main.text.critical == text.critical &&
+                         !has_event(exam, EventKind::procedure_changed, main.text.index);
+  if (is_repeat && main.text.index) text.index = main.text.index;
+  main = {{}, Region::unknown, std::move(text)};
 }
 
 /// A correction or a countersignature can edit any region. One that it leaves out stays.
@@ -175,13 +196,19 @@ void store_edited_report(Exam& exam, const Report& text, PersonId author) {
   }
 }
 
-void store_addendum(Exam& exam, const Report& text, PersonId author) {
+void store_addendum(Exam& exam, Report text, PersonId author) {
   RegionText& own = region_slot(exam, own_reading(exam, author));
+  text.text = distribute_blocks(exam, own.reading, text, false);
   append_addendum(own.text, text);
   if (text.author != own.text.author) own.edited_by = text.author;
 }
 
 }  // namespace
+
+void append_addendum(Report& text, const Report& addendum) {
+  text.text += std::string(addendum_line) + addendum.text;
+  add_finding(text.critical, addendum.critical);
+}
 
 bool is_split(const State& state, const Exam& exam) {
   if (!exam.regions.empty()) return true;
@@ -202,17 +229,22 @@ bool store_region_text(const State& state, Exam& parent, const RegionText& regio
   RegionText& slot = region_slot(parent, region.reading);
   if (region.reading && slot.text.kind == ReportKind::final_) return false;
   slot = region;
+  slot.text.text = distribute_blocks(parent, region.reading, region.text, false);
   return true;
 }
 
-std::string region_section(const State& state, const Exam& exam, const RegionText& region) {
-  std::string heading = title_of(exam, region) + std::string(region_reader_label) +
-                        doctor_name(state, region.text.author);
-  if (region.edited_by) heading += " - RELECTURE : " + doctor_name(state, region.edited_by);
-  if (region.text.kind == ReportKind::preliminary) heading += " - PROVISOIRE";
-  if (has_event(exam, EventKind::procedure_changed, region.text.index))
-    heading += " - RÉDIGÉ AVANT UNE MODIFICATION DE LA DEMANDE";
-  return heading + '\n' + std::string(without_blank_ends(region.text.text));
+bool has_replaced_region(const Exam& exam, PersonId author, std::string_view correction) {
+  for (const RegionText& region : exam.regions) {
+    if (region.text.author == author || region.edited_by == author) continue;
+    const std::string title = title_of(exam, region);
+    const std::string_view words = words_under(title, correction);
+    if (words.empty() || is_copy_of_region(region, words)) continue;
+    const auto had_them = [&](const Report& earlier) {
+      return words_under(title, earlier.text) == words;
+    };
+    if (std::ranges::any_of(exam.reports, had_them)) return true;
+  }
+  return false;
 }
 
 Report whole_report(const State& state, const Exam& exam, Report basis) {

@@ -1,4 +1,4 @@
-// Delivers the text of a region (T59): in a preliminary report, or in an addendum if another room
+// Delivers the text of a region (T59): in a preliminary report, or in a correction if another room
 // has signed the exam without it.
 #include <algorithm>
 #include <utility>
@@ -23,10 +23,8 @@ void add_region_to_signed(Context& ctx, Exam& exam, const RegionText& region) {
   const bool needs_person = region.awaits_review || is_withdrawn(exam) || !has_space_for_text(exam);
   if (needs_person) return (void)keep_late(ctx, exam, std::move(text));
   if (!store_region_text(ctx.state, exam, region)) return;
-  text.kind = ReportKind::addendum;
-  text.text = region_section(
-      ctx.state, exam, *std::ranges::find(exam.regions, region.reading, &RegionText::reading));
-  add_version(ctx, exam, std::move(text));
+  text.kind = ReportKind::correction;
+  add_version(ctx, exam, whole_report(ctx.state, exam, std::move(text)));
 }
 
 void add_region(Context& ctx, Exam& exam, const RegionText& region) {

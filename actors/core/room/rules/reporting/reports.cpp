@@ -163,6 +163,9 @@ Refusal check(const Attempt& ctx, const ReviseReport& command) {
   if (!is_head && !is_author(exam, ctx.by)) return refuse(Errc::not_holder);
   if (ctx.is_strict && is_withdrawn(exam) && command.kind != ReportKind::correction)
     return refuse(Errc::wrong_state, Why::report_withdrawn);
+  if (auto no = check_repeated_signature(ctx, exam, command)) return no;
+  if (command.kind == ReportKind::correction && has_replaced_region(exam, ctx.by, command.text))
+    return refuse(Errc::stale, Why::reviewed_text_changed);
   const auto waiting = std::ranges::count_if(exam.held_texts, [&](const Report& held) {
     return !held.settled && (held.text != command.text || held.kind != command.kind ||
                              held.critical != command.critical);

@@ -28,8 +28,8 @@ void return_to_author(Context& ctx, Exam& exam) {
   } else {
     leave_hand(ctx, exam);
     return_to_waiting(ctx, exam);
-    if (session && session->live && exam.urgency != Urgency::p0)
-      reserve(ctx, exam, session->person);
+    const bool is_on_duty = session && session->live && session->mode == ReaderMode::free;
+    if (is_on_duty && exam.urgency != Urgency::p0) reserve(ctx, exam, session->person);
   }
   record(ctx, exam, EventKind::report_returned).session = session ? session->id : SessionId{};
 }
@@ -54,6 +54,13 @@ Answer refusal_for(const Exam& exam, Errc code, Why why) {
   answer.code = code;
   explain(answer, why);
   return answer;
+}
+
+Answer reply_to_countersigned(const Exam& exam, const Countersignature& signature) {
+  const auto version = std::ranges::find(exam.reports, signature.report, &Report::id);
+  const bool is_unchanged = version != exam.reports.end() && version->text == signature.draft.text;
+  return is_unchanged ? done_again(exam)
+                      : refusal_for(exam, Errc::already_final, Why::countersigned);
 }
 
 }  // namespace
@@ -82,6 +89,12 @@ void advance_submission(Context& ctx, Exam& exam) {
   }
   report.index = ctx.index;
   report.at = ctx.at;
+  for (const ExamId id : exam.children) {
+    const Exam* child = ctx.state.exams().find(id);
+    if (main.edited_by && child && child->is_answer_unread &&
+        is_countersignature(exam, *answer_of(*child)))
+      ctx.state.edit_exam(id).is_answer_unread = false;
+  }
   validate(ctx, exam, whole_report(ctx.state, exam, std::move(report)));
 }
 
@@ -101,15 +114,29 @@ Refusal check_repeated_signature(const Attempt& ctx, const Exam& exam, const Sig
     if (has_moved_on && waiting && repeats(ctx, command, *waiting))
       return refusal_for(exam, Errc::not_holder, Why::kept_preliminary);
   }
-  if (!is_final(exam.state)) return {};
-  if (main && repeats(ctx, command, main->text)) return done_again(exam);
-  for (const auto& [id, draft] : exam.countersignatures) {
-    if (draft.kind != ReportKind::final_ || !repeats(ctx, command, draft)) continue;
-    const auto version = std::ranges::find(exam.reports, ReportKind::final_, &Report::kind);
-    return version->text == draft.text ? done_again(exam)
-                                       : refusal_for(exam, Errc::already_final, Why::countersigned);
+  if (is_final(exam.state) && main && repeats(ctx, command, main->text)) return done_again(exam);
+  for (const Countersignature& one : exam.countersignatures) {
+    if (one.draft.kind != ReportKind::final_) continue;
+    Report own = one.draft;
+    if (main) own.text = words_under(other_regions_title, one.draft.text);
+    if (command.critical.empty()) own.critical.clear();
+    if (!repeats(ctx, command, own)) continue;
+    if (is_final(exam.state)) return reply_to_countersigned(exam, one);
+    // The reviewer's text waits for another reading, and the draft must not replace it.
+    if (is_submitted(exam)) return refusal_for(exam, Errc::not_holder, Why::countersigned);
   }
   return {};
+}
+
+Refusal check_repeated_signature(const Attempt& ctx, const Exam& exam,
+                                 const ReviseReport& command) {
+  if (exam.countersignatures.empty()) return {};
+  const Countersignature& last = exam.countersignatures.back();
+  const bool is_repeat = last.draft.author == ctx.by && last.draft.kind == command.kind &&
+                         last.draft.text == command.text;
+  const bool adds_mark = !command.critical.empty() && command.critical != last.draft.critical;
+  if (!is_repeat || adds_mark || exam.reports.back().id != last.report) return {};
+  return reply_to_countersigned(exam, last);
 }
 
 }  // namespace vigie::room

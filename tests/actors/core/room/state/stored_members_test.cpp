@@ -105,7 +105,10 @@ struct NotJoined {
             &x.state, &x.held_from, &x.flags, &x.urgency, &x.reader, &x.excluded, &x.critical,
             &x.cancel_asked_at, &x.children, &x.tasks, &x.deliveries, &x.delivered_at, &x.local,
             &x.stops, &x.unlinked_studies, &x.held_texts, &x.former_charts, &x.dated_from,
-            &x.open_by, &x.late_text, &x.to_hospital, &x.instructions_issued};
+            &x.open_by, &x.late_text, &x.to_hospital, &x.instructions_issued, &x.critical_marks,
+            &x.regions,
+            // These are derived again from its holds and child exams.
+            &x.lifted_hold, &x.has_open_child, &x.answer_for, &x.is_answer_unread, &x.submission};
   }
   static Members of(const Request& x) {
     return {// A change of an order never changes these.

@@ -209,8 +209,8 @@ TEST(Assignment, LongestIdleReadsFirstAndSayingFreeAgainCostsNoTurn) {
   EXPECT_EQ(anne.in_hand(), exam);
 }
 
-TEST(Assignment, AChildGoesToAPaediatricReaderWhateverWasRelaxed) {
-  Night night;
+TEST(Assignment, AChildNeedsAPaediatricReaderOnlyBelowLevel12) {
+  Night night(three_centres(), Level{11});
   Actor& anne = night.read(p_anne);
   anne.free();
   Request r = night.request("A1");
@@ -219,8 +219,8 @@ TEST(Assignment, AChildGoesToAPaediatricReaderWhateverWasRelaxed) {
   night.accepted(exam, Urgency::p0);
   night.complete(exam);
   EXPECT_EQ(night.state(exam), ExamState::ready);
-  night.read(p_luc).free();
-  EXPECT_EQ(night.exam(exam).reader, p_luc);
+  night.node(lyon, SetLevel{{12}});
+  EXPECT_EQ(night.exam(exam).reader, p_anne);
 }
 
 // domain Q11

@@ -71,6 +71,7 @@ TEST_F(Admitted, EachRevisionOfASupervisedReaderWaitsForItsOwnReview) {
     EXPECT_EQ(bruno.say(command).code, Errc::ok);
     EXPECT_TRUE(bruno.say(command).duplicate);
     EXPECT_EQ(versions(), before + 1);
+    EXPECT_EQ(bruno.say(CloseTask{exam, TaskKind::unread_answer, "read"}).code, Errc::ok);
     EXPECT_TRUE(night.exam(exam).tasks.empty());
   }
 }

@@ -170,11 +170,11 @@ TEST(LateReports, AdoptedItIsFinalNoSoonerThanHisOwnWouldBe) {
   EXPECT_TRUE(has(story.night.exam(story.exam).flags, ExamFlag::late_report));
 }
 
-TEST(LateReports, ACriticalFindingOfOneIsAdoptedWithIt) {
+TEST(LateReports, ACriticalFindingOfOneIsRaisedBeforeItIsAdopted) {
   LateReport story;
   const Sign critical{story.exam, Epoch{0, 1}, {5}, "bleed", "HSA"};
   EXPECT_EQ(story.anne.say(critical).code, Errc::stale);
-  EXPECT_FALSE(has(story.night.exam(story.exam).flags, ExamFlag::critical));
+  EXPECT_TRUE(has(story.night.exam(story.exam).flags, ExamFlag::critical));
   EXPECT_EQ(story.bruno.settle(story.exam, 5, true).code, Errc::ok);
   EXPECT_EQ(story.night.exam(story.exam).critical, "HSA");
   EXPECT_TRUE(has_task(story.night.exam(story.exam), TaskKind::critical_result));

@@ -1,0 +1,127 @@
+// The report of a split exam (T59).
+#include "tests/actors/core/room/rules/reporting/colleagues.hpp"
+#include "tests/actors/core/room/two_rooms.hpp"
+
+namespace vigie::room::test {
+namespace {
+
+using SplitReport = Colleagues;
+
+TEST_F(SplitReport, EachTextGoesOutAtOnceInAnyOrderAndTheLastMakesItFinal) {
+  Actor& luc = night.read(p_luc);
+  std::vector<PersonId> order = {p_anne, p_lea, p_luc};
+  do {
+    start(anne);
+    for (Actor* colleague : {&lea, &luc}) {
+      ask(anne, Purpose::region, Region::limb);
+      take(*colleague);
+    }
+    std::vector<std::string> sections;
+    for (const PersonId author : order) {
+      const std::string number = std::to_string(author.value);
+      Actor& reader = night.read(author);
+      sign(reader, reader.in_hand(), "finding " + number);
+      sections.push_back(number + ")\nfinding ");
+      sections.back() += number;
+      for (const std::string& section : sections) EXPECT_TRUE(says(section)) << newest().text;
+      EXPECT_TRUE(night.said(EventKind::delivery_owed));
+      EXPECT_FALSE(reader.in_hand());
+      EXPECT_EQ(says("INCOMPLET"), sections.size() < 3);
+      EXPECT_EQ(newest().kind == ReportKind::final_, sections.size() == 3);
+    }
+    EXPECT_EQ(newest().author, p_anne);
+    EXPECT_TRUE(sign(anne, exam, "finding 21").duplicate);
+    EXPECT_TRUE(night.exam(exam).tasks.empty());
+  } while (std::ranges::next_permutation(order).found);
+}
+
+TEST_F(SplitReport, ACorrectionDropsNeitherAColleaguesTextNorTheirMark) {
+  start(anne);
+  ask(anne, Purpose::region);
+  sign(lea, take(lea), "spleen", "RATE");
+  sign(anne, exam, "normal head");
+  const std::string first = newest().text;
+  night.requester().say(AckCritical{{exam, {}}});
+  EXPECT_EQ(revise(lea, ReportKind::addendum, "liver").code, Errc::ok);
+  revise(anne, ReportKind::correction, "contusion");
+  EXPECT_TRUE(says("contusion") && says("spleen") && says("liver") && !says("normal head"));
+  revise(anne, ReportKind::correction, first);
+  EXPECT_TRUE(says("liver") && says("normal head") && !says("RELECTURE"));
+  EXPECT_EQ(newest().critical, "RATE");
+  revise(anne, ReportKind::correction, newest().text + " and kidney");
+  EXPECT_TRUE(says("RELECTURE : anne") && says("liver and kidney"));
+  revise(lea, ReportKind::correction, "pancreas");
+  EXPECT_EQ(revise(anne, ReportKind::correction, first).reason.why, Why::reviewed_text_changed);
+}
+
+TEST_F(SplitReport, ACancelledRegionOrAChangedOrderReturnsTheExamToItsReader) {
+  for (const bool is_cancelled : {true, false}) {
+    start(anne);
+    const ExamId region = ask(anne, Purpose::region);
+    sign(anne, exam, "normal head");
+    if (is_cancelled) {
+      night.head().cancel(region);
+    } else {
+      change_side();
+      sign(lea, take(lea), "spleen");
+    }
+    EXPECT_EQ(anne.in_hand(), exam);
+    EXPECT_EQ(sign(anne, exam, "all read").code, Errc::ok);
+    EXPECT_EQ(newest().text == "all read", is_cancelled);
+  }
+}
+
+TEST_F(SplitReport, ASupervisedTextIsReviewedWhicheverRegionItIs) {
+  for (const auto& [first, second] : {std::pair{&anne, &bruno}, {&bruno, &anne}}) {
+    start(*first);
+    ask(*first, Purpose::region);
+    take(*second);
+    sign(anne, anne.in_hand(), "senior's text");
+    sign(bruno, bruno.in_hand(), "resident's text");
+    EXPECT_EQ(newest().kind, ReportKind::preliminary);
+    EXPECT_EQ(countersign(take(lea), "edited").code, Errc::ok);
+    EXPECT_EQ(newest().kind, ReportKind::final_);
+    EXPECT_TRUE(says("senior's text") &&
+                says("bruno (RPPS 100022) - RELECTURE : lea (RPPS 100031)\nedited"))
+        << newest().text;
+  }
+}
+
+TEST_F(SplitReport, AnOrdinaryReviewCoversTheWholeText) {
+  start(bruno);
+  ask(bruno, Purpose::region);
+  sign(anne, take(anne), "spleen");
+  sign(bruno, exam, "normal head");
+  const ExamId review = take(lea);
+  sign(bruno, exam, "normal head");
+  sign(lea, review, "agreed");
+  EXPECT_EQ(sign(bruno, exam, "normal head").code, Errc::ok);
+  EXPECT_TRUE(says("spleen"));
+}
+
+TEST_F(SplitReport, ARegionReachesAReportThatWasSignedInALocalRoom) {
+  for (const int signed_at_step : {0, 1, 2}) {
+    TwoRooms rooms;
+    Actor &first = rooms.shared.read(p_anne), &second = rooms.shared.read(p_lea);
+    exam = rooms.shared.being_read("1", first);
+    ask(first, Purpose::region);
+    const ExamId region = take(second);
+    const auto reach = [&](int step) {
+      if (step == signed_at_step) sign(second, region, "spleen", "RATE");
+    };
+    reach(0);
+    rooms.open();
+    const ExamId copy = rooms.read(rooms.copy(exam), 700);
+    reach(1);
+    rooms.hand_over(copy);
+    reach(2);
+    const Exam& joined = rooms.shared.exam(exam);
+    EXPECT_EQ(joined.reports.back().kind,
+              signed_at_step == 0 ? ReportKind::final_ : ReportKind::correction);
+    EXPECT_TRUE(joined.reports.back().text.ends_with("lea (RPPS 100031)\nspleen"));
+    EXPECT_TRUE(has_task(joined, TaskKind::critical_result));
+  }
+}
+
+}  // namespace
+}  // namespace vigie::room::test
