@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "actors/core/room/rules/shared_readings.hpp"
 #include "tests/fuzz/proposals.hpp"
 #include "tests/fuzz/room_pair.hpp"
 
@@ -106,6 +107,29 @@ class WorkflowProposals : private Proposals {
     return static_cast<std::uint32_t>(room_.applied().value % (subject.stops.revision() + 1));
   }
 
+  /// The same for an index that a screen showed.
+  LogIndex shown(LogIndex current) const {
+    const std::uint64_t turn = room_.applied().value % 5;
+    if (turn < 2 || !current) return {};
+    return turn == 2 ? previous(current) : current;
+  }
+  LogIndex seen(const Exam& subject) const {
+    return shown(room::result_index(room_.state(), subject));
+  }
+  LogIndex countersigns(const Exam& subject) const {
+    const auto draft = room::draft_to_countersign(room_.state(), subject);
+    return draft ? shown(draft->index) : LogIndex{};
+  }
+  /// For a split exam, often its whole report, cut anywhere and continued.
+  std::string report_text(const Exam& subject) const {
+    const Exam* parent = room_.state().exams().find(subject.parent);
+    const Exam& exam = parent ? *parent : subject;
+    const std::uint64_t turn = room_.applied().value;
+    if (exam.regions.empty() || turn % 2 == 0) return "text";
+    const std::string whole = room::whole_report(room_.state(), exam, {}).text;
+    return whole.substr(0, whole.find_first_of(" \n", turn * 7 % (whole.size() + 1))) + "\nmore";
+  }
+
   Submit new_order() {
     Request order = request();
     order.side = static_cast<Side>(in_.below(4));
@@ -146,9 +170,14 @@ class WorkflowProposals : private Proposals {
         return Resume{id};
       case ExamState::validated:
       case ExamState::delivered:
-        return ReviseReport{
-            id,    new_report(),     static_cast<ReportKind>(4 + in_.below(3)), "text", "",
-            false, revision(subject)};
+        return ReviseReport{id,
+                            new_report(),
+                            static_cast<ReportKind>(4 + in_.below(3)),
+                            report_text(subject),
+                            "",
+                            false,
+                            revision(subject),
+                            seen(subject)};
       case ExamState::refused:
       case ExamState::cancelled:
         return new_order();
@@ -156,9 +185,11 @@ class WorkflowProposals : private Proposals {
         return Sign{id,
                     subject.epoch,
                     new_report(),
-                    "text",
+                    report_text(subject),
                     in_.chance(80) ? "" : "bleed",
-                    revision(subject)};
+                    revision(subject),
+                    seen(subject),
+                    countersigns(subject)};
     }
   }
 
@@ -171,7 +202,8 @@ class WorkflowProposals : private Proposals {
     if (subject.state == ExamState::reading) {
       add(Suspend{id, subject.epoch}, Release{id, subject.epoch, "reason"}, TakeOver{id, "reason"},
           WantImages{id, subject.epoch, "reason"}, AnswerCancel{id, in_.chance(50), "reason"},
-          Preliminary{id, subject.epoch, new_report(), "text"}, TellResult{id, "ward", "text"});
+          Preliminary{id, subject.epoch, new_report(), "text"},
+          TellResult{id, "ward", "text", seen(subject)});
     }
     for (const Task& task : subject.tasks) add(CloseTask{id, task.kind, "reason"});
     for (const ExamMessage& message : subject.messages) add(ReadMessages{id, message.id});
@@ -247,7 +279,14 @@ class WorkflowProposals : private Proposals {
 
   FileReport forwarded_report(const Exam& subject) {
     return {in_.chance(70) ? subject.reader : person(), room_.now(),
-            Sign{subject.id, epoch_of(subject.id), new_report(), "text"}};
+            Sign{subject.id,
+                 epoch_of(subject.id),
+                 new_report(),
+                 "text",
+                 {},
+                 0,
+                 seen(subject),
+                 countersigns(subject)}};
   }
 
   SiteId only_site_;

@@ -2,15 +2,31 @@
 
 #include <optional>
 
+#include "actors/core/room/rules/shared_readings.hpp"
 #include "tests/sim/periodic_caller.hpp"
 
 namespace vigie::sim {
 namespace {
 
+/// Unstated, current, or from before the newest result.
+LogIndex shown_results(Chance& chance, const room::State& state, const Exam& exam) {
+  const LogIndex newest = room::result_index(state, exam);
+  if (!newest || chance.percent(35)) return {};
+  return chance.percent(70) ? newest : previous(newest);
+}
+
+/// Adds a line after any other, or replaces the last one.
+std::string edited_text(Chance& chance, std::string text, const std::string& line) {
+  if (chance.percent(30)) return text.substr(0, text.rfind('\n') + 1) + line;
+  return text.insert(std::min(text.find('\n', chance.below(text.size() + 1)), text.size()),
+                     '\n' + line);
+}
+
 class CommandGenerator {
  public:
-  CommandGenerator(Chance& chance, const room::Session& sender, const Exam& exam)
-      : chance_(chance), sender_(sender), exam_(exam) {}
+  CommandGenerator(Chance& chance, const room::State& state, const room::Session& sender,
+                   const Exam& exam)
+      : chance_(chance), state_(state), sender_(sender), exam_(exam) {}
 
   Command any() {
     using N = CommandNumber;
@@ -27,6 +43,11 @@ class CommandGenerator {
 
   Command reading_step() {
     if (exam_.state == ExamState::offered) return AcceptOffer{exam_.id, exam_.epoch};
+    const bool may_split =
+        exam_.state == ExamState::reading && !exam_.parent && exam_.children.size() < 2;
+    if (may_split && chance_.percent(20))
+      return AskRead{exam_.id, Purpose::region, Skill::general, pick<Region>(1, 2), {},
+                     true,     "trauma"};
     return is_final(exam_.state) ? text<ReviseReport>() : text<Sign>();
   }
 
@@ -76,7 +97,7 @@ class CommandGenerator {
       case N::bypass: return Bypass{id, why};
       case N::answer_cancel: return AnswerCancel{id, coin(), why};
       case N::hand_over: return HandOver{ref, coin(), why};
-      case N::tell_result: return TellResult{id, "ward", "it bleeds"};
+      case N::tell_result: return TellResult{id, "ward", "it bleeds", shown_results(chance_, state_, exam_)};
       case N::ack_critical: return AckCritical{ref};
       case N::ack_report: return AckReport{ref, {pick<std::uint16_t>(1, 2)}};
       case N::close_task: return CloseTask{id, task(), why, revision()};
@@ -103,16 +124,22 @@ class CommandGenerator {
     C command;
     command.exam = exam_.id;
     command.report = {chance_.draw() | 1};
-    command.text = "text " + std::to_string(chance_.below(6));
-    command.critical = chance_.percent(10) ? "embolism" : "";
+    command.text = "text " + std::to_string(chance_.below(chance_.percent(25) ? 3 : 1'000'000));
+    command.critical = chance_.percent(88) ? "" : coin() ? "embolism" : "bleed";
     command.revision = revision();
     if constexpr (is_revision) {
       command.kind = pick<ReportKind>(4, 6);
+      command.seen = shown_results(chance_, state_, exam_);
+      if (command.kind == ReportKind::correction && !exam_.regions.empty() && coin())
+        command.text =
+            edited_text(chance_, room::whole_report(state_, exam_, {}).text, command.text);
     } else {
       command.epoch = epoch();
     }
     std::vector<Report> stored = exam_.reports;
     stored.insert(stored.end(), exam_.held_texts.begin(), exam_.held_texts.end());
+    if (const RegionText* main = room::main_text(exam_); main && !is_revision)
+      stored.push_back(main->text);
     for (const Report& own : stored) {
       const bool is_replaced = is_revision && own.kind == ReportKind::preliminary;
       if (own.author != sender_.person || is_replaced) continue;
@@ -123,6 +150,7 @@ class CommandGenerator {
         if (own.kind >= ReportKind::addendum && chance_.percent(80)) command.kind = own.kind;
       }
     }
+    if constexpr (std::is_same_v<C, Sign>) add_shown_readings(chance_, state_, command);
     return command;
   }
 
@@ -160,6 +188,7 @@ class CommandGenerator {
   }
 
   Chance& chance_;
+  const room::State& state_;
   const room::Session& sender_;
   const Exam& exam_;
 };
@@ -178,8 +207,8 @@ class ErraticUser final : public PeriodicCaller {
     const ExamId id = session->exam && chance_.percent(75) ? session->exam : any_signed(*session);
     const Exam* exam = room.state().exams().find(id);
     if (!exam) return;
-    caller_.send(chance_.percent(75) ? next_reading_step(chance_, *session, *exam)
-                                     : any_command(chance_, *session, *exam));
+    caller_.send(chance_.percent(75) ? next_reading_step(chance_, room.state(), *session, *exam)
+                                     : any_command(chance_, room.state(), *session, *exam));
   }
 
   ExamId any_signed(const room::Session& session) {
@@ -191,12 +220,34 @@ class ErraticUser final : public PeriodicCaller {
 
 }  // namespace
 
-Command any_command(Chance& chance, const room::Session& sender, const Exam& exam) {
-  return CommandGenerator(chance, sender, exam).any();
+Command any_command(Chance& chance, const room::State& state, const room::Session& sender,
+                    const Exam& exam) {
+  return CommandGenerator(chance, state, sender, exam).any();
 }
 
-Command next_reading_step(Chance& chance, const room::Session& reader, const Exam& exam) {
-  return CommandGenerator(chance, reader, exam).reading_step();
+Command next_reading_step(Chance& chance, const room::State& state, const room::Session& reader,
+                          const Exam& exam) {
+  return CommandGenerator(chance, state, reader, exam).reading_step();
+}
+
+void add_shown_readings(Chance& chance, const room::State& state, Sign& sign) {
+  const Exam* exam = state.exams().find(sign.exam);
+  if (!exam) return;
+  sign.seen = shown_results(chance, state, *exam);
+  const auto draft = room::draft_to_countersign(state, *exam);
+  if (!draft || chance.percent(50)) return;
+  if (chance.percent(20)) {
+    sign.countersigns = previous(draft->index);
+    return;
+  }
+  sign.countersigns = draft->index;
+  if (chance.percent(70))
+    sign.text = chance.percent(40) ? draft->text : edited_text(chance, draft->text, sign.text);
+  if (chance.percent(70)) sign.critical = draft->critical;
+}
+
+std::string usual_text(PersonId reader, ExamId exam) {
+  return "exam " + std::to_string(exam.value) + " read by " + std::to_string(reader.value);
 }
 
 Amend change_of_patient(const Exam& exam, const PatientKey& patient, bool is_move) {
@@ -217,7 +268,7 @@ void send_any_command(Town& town, Chance& chance, Caller& caller, EstablishmentI
   });
   const room::Session* session = state.sessions().find(caller.session().id());
   const Exam* exam = state.exams().find(id);
-  if (session && exam) caller.send(any_command(chance, *session, *exam));
+  if (session && exam) caller.send(any_command(chance, state, *session, *exam));
 }
 
 std::unique_ptr<Person> make_erratic_user(Town& town, Role role, std::uint32_t number,

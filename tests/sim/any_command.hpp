@@ -8,9 +8,17 @@
 namespace vigie::sim {
 
 /// A command of the sender's role, whatever the exam's state.
-Command any_command(Chance& chance, const room::Session& sender, const Exam& exam);
+Command any_command(Chance& chance, const room::State& state, const room::Session& sender,
+                    const Exam& exam);
 /// What takes this reader's exam, or the report that they signed, a step further.
-Command next_reading_step(Chance& chance, const room::Session& reader, const Exam& exam);
+Command next_reading_step(Chance& chance, const room::State& state, const room::Session& reader,
+                          const Exam& exam);
+
+/// Fills in what the reader's screen showed, which is sometimes stale. Half of the reviews become
+/// countersignatures.
+void add_shown_readings(Chance& chance, const room::State& state, Sign& sign);
+/// The same each time, as a review requires, and unlike that of any other reader or exam.
+std::string usual_text(PersonId reader, ExamId exam);
 
 /// As a listener proposes a merge or, to another person, a move.
 Amend change_of_patient(const Exam& exam, const PatientKey& patient, bool is_move);

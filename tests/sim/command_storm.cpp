@@ -76,7 +76,7 @@ void CommandStorm::step(Place& place) {
   if (chance_.percent(30)) return advance(place, *exam);
   const std::uint32_t person = some_sender(*exam);
   if (const room::Session* sender = session(place, person))
-    send(place, person, any_command(chance_, *sender, *exam));
+    send(place, person, any_command(chance_, place.room.state(), *sender, *exam));
 }
 
 std::uint32_t CommandStorm::some_reader() {
@@ -85,6 +85,7 @@ std::uint32_t CommandStorm::some_reader() {
 
 std::uint32_t CommandStorm::some_sender(const Exam& exam) {
   const std::uint64_t roll = chance_.below(100);
+  if (roll < 10 && !exam.regions.empty()) return chance_.one_of(exam.regions).text.author.value;
   if (roll < 30) return exam.reader && roll < 20 ? exam.reader.value : some_reader();
   if (roll < 70) return roll < 50 ? person_duty_head : person_regulator;
   if (roll < 87) return chance_.one_of(service_staff).first;
@@ -140,7 +141,7 @@ void CommandStorm::advance(Place& place, const Exam& exam) {
   } else if (exam.state == ExamState::held) {
     send(place, person_regulator, Resume{id});
   } else if (const room::Session* reader = session(place, exam.reader.value)) {
-    send(place, exam.reader.value, next_reading_step(chance_, *reader, exam));
+    send(place, exam.reader.value, next_reading_step(chance_, place.room.state(), *reader, exam));
   }
 }
 
@@ -231,7 +232,7 @@ DeliveryOutcome CommandStorm::outcome_for(const Exam& exam, const Delivery& row)
 void CommandStorm::read(Place& place, std::uint32_t person) {
   const room::Session& reader = *session(place, person);
   if (const Exam* exam = place.room.state().exams().find(reader.exam)) {
-    send(place, person, next_reading_step(chance_, reader, *exam));
+    send(place, person, next_reading_step(chance_, place.room.state(), reader, *exam));
   } else if (reader.suspended) {
     send(place, person, Resume{reader.suspended});
   } else if (reader.mode != ReaderMode::free) {

@@ -74,7 +74,7 @@ std::string_view unfinished_step(const room::State& state, const Exam& exam) {
     case ExamState::acquiring: return exam.ready_at ? "more_images" : "acquiring";
     case ExamState::ready: case ExamState::offered: return "ready";
     case ExamState::reading: case ExamState::suspended: return "reading";
-    case ExamState::preliminary: return "preliminary";
+    case ExamState::preliminary: return exam.submission.since ? "submitted" : "preliminary";
     case ExamState::held: return has(exam.flags, ExamFlag::moved) ? "moved" : "held";
     case ExamState::validated: case ExamState::delivered: return step_after_signature(state, exam);
     case ExamState::none: case ExamState::closed: case ExamState::refused: case ExamState::cancelled: break;

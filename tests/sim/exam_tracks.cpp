@@ -41,6 +41,8 @@ bool is_for_reader(EventKind kind) {
     case EventKind::change_acked:
     case EventKind::critical_acked:
     case EventKind::report_revised:
+    case EventKind::report_returned:
+    case EventKind::critical_raised:
     case EventKind::message_posted:
     case EventKind::message_waiting:
     case EventKind::messages_read:
@@ -111,6 +113,9 @@ void ExamTracks::take(const Event& event) {
       }
       track.final = true;
       track.holder = {};
+      break;
+    case EventKind::report_returned:  // no lease covers a submitted exam
+      if (!is_in_hand(event.state)) track.taken_from.insert(std::exchange(track.holder, {}));
       break;
     case EventKind::report_late:
       ++counts_.late;

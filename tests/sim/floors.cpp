@@ -97,6 +97,8 @@ constexpr Transition transitions[] = {
     {"site", EventKind::directory_applied},
     {"T57", EventKind::instructions_received},
     {"T58", EventKind::wait_deferred},
+    {"T60", EventKind::report_returned},
+    {"T61", EventKind::critical_raised},
 };
 
 template <class... Commands>
@@ -224,6 +226,10 @@ std::vector<std::string> Floors::missing() const {
     all.push_back("reviewed signature in a federation");
   for (auto i = static_cast<std::size_t>(SafetyCase::report_received);
        i <= static_cast<std::size_t>(SafetyCase::chart_withdrawal_received); ++i) {
+    if (safety_[i] == 0) all.push_back(std::string(safety_case_names[i]) + " in a federation");
+  }
+  for (auto i = static_cast<std::size_t>(SafetyCase::region_sent);
+       i <= static_cast<std::size_t>(SafetyCase::child_marked); ++i) {
     if (safety_[i] == 0) all.push_back(std::string(safety_case_names[i]) + " in a federation");
   }
   if (guard_.handed_over == 0) all.push_back("duty handed over");

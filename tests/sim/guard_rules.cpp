@@ -45,7 +45,11 @@ void GuardRules::take(const Event& event, const Directory& directory) {
     counts_.late_report_tasks += event.text == name_of(TaskKind::settle_late);
   }
   const bool is_by_import = event.kind == EventKind::read_taken_over && !event.by;
-  if (is_duty_heads(event.kind) && !is_by_import && event.by != board_.duty().head) {
+  const auto* sender = directory.person(event.by);
+  const bool is_by_reviewer = event.kind == EventKind::read_taken_over && event.text == "signed" &&
+                              sender && sender->roles.contains(Role::reader);
+  if (is_duty_heads(event.kind) && !is_by_import && !is_by_reviewer &&
+      event.by != board_.duty().head) {
     findings_.add("R3",
                   "person " + std::to_string(event.by.value) + " did " +
                       std::string(name_of(event.kind)) + ", and the duty is that of " +

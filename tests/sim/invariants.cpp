@@ -388,7 +388,7 @@ void Invariants::check_reports(SiteId site, const actors::Host& host,
     if (index > host.room().applied()) continue;
     const bool was_filed = !index;  // by the door that kept it; others may be behind
     if (was_filed && !host.replica().is_settled_leader()) continue;
-    bool found = state.parked().find(report) != nullptr;
+    bool found = state.parked().find(report) || safety_.is_absorbed(report);
     const Exam* open = state.exams().find(exam);
     for (std::size_t i = 0; open && i < open->reports.size(); ++i) {
       const Report& kept = open->reports[i];

@@ -1,4 +1,4 @@
-// The invariants I1 to I30 of ops/docs/rules.md, each under its number, checked as the world
+// The invariants I1 to I31 of ops/docs/rules.md, each under its number, checked as the world
 // runs: what an event changed, never all there is. Where one is checked:
 //
 //   I1   equal logs                        applied(): every entry against the first node's
@@ -34,6 +34,7 @@
 //   I28  no message is forgotten           LedgerRules
 //   I29  withdrawals reach every chart     LedgerRules
 //   I30  instructions reach the hospital   SafetyRules
+//   I31  texts and critical marks arrive   TextRules
 #pragma once
 
 #include <array>

@@ -2,6 +2,9 @@
 
 #include <functional>
 #include <optional>
+#include <set>
+
+#include "tests/sim/any_command.hpp"
 
 namespace vigie::sim {
 namespace {
@@ -23,6 +26,7 @@ class LocalSession {
                Role role)
       : town_(town),
         centre_(town.centre(site)),
+        person_{person},
         chance_(town.fork()),
         caller_(town.world, town.network, records,
                 "local " + std::string(name_of(role)) + std::to_string(person), site, {site},
@@ -70,11 +74,14 @@ class LocalSession {
     if (released_ && chance_.percent(15)) sign(*std::exchange(released_, std::nullopt));
     const Assignment held{caller_.session().exam(), caller_.session().epoch()};
     const Exam* exam = local.room().state().exams().find(held.exam);
-    if (!exam) return find_work(local, is_returning);
+    if (!exam || exam->submission.since) return find_work(local, is_returning);
     if (exam->state == ExamState::offered) return caller_.send(AcceptOffer{held.exam, held.epoch});
     if (has(exam->flags, ExamFlag::cancel_asked) && chance_.percent(50))
       return caller_.send(AnswerCancel{held.exam, true, "agreed"});
     if (!chance_.percent(town_.calm ? 40 : 15)) return;
+    if (!town_.calm && exam->urgency > Urgency::p1 && chance_.percent(10))
+      return caller_.send(
+          AskRead{held.exam, Purpose::region, Skill::general, Region::head, {}, true, "trauma"});
     if (town_.calm || !chance_.percent(8)) return sign(held);
     released_ = held;
     caller_.send(Release{held.exam, held.epoch, "interrupted"});
@@ -104,18 +111,24 @@ class LocalSession {
   void sign(const Assignment& held) {
     const ReportId report{chance_.draw() | 1};
     town_.local.report_sent(centre_.site, report, held.exam, ReportKind::final_);
-    caller_.send(
-        Sign{held.exam, held.epoch, report, "read locally", chance_.percent(8) ? "embolism" : ""},
-        [this, report, exam = held.exam](const Answer& answer) {
-          const Errc code = answer.code;
-          town_.world.note("signed_locally " + std::string(errc_name(code)), exam.value,
-                           report.value);
-          if (code == Errc::ok) signed_ = exam;
-          if (code == Errc::ok || code == Errc::stale || code == Errc::already_final ||
-              code == Errc::unknown_exam) {
-            town_.local.report_acknowledged(report);
-          }
-        });
+    Sign command{held.exam, held.epoch, report, usual_text(person_, held.exam),
+                 chance_.percent(8) ? "embolism" : ""};
+    add_shown_readings(chance_, centre_.local_host()->room().state(), command);
+    const bool is_repeat = !sent_for_.insert(held.exam).second;
+    caller_.send(command, [this, report, is_repeat, exam = held.exam](const Answer& answer) {
+      const Errc code = answer.code;
+      town_.world.note("signed_locally " + std::string(errc_name(code)), exam.value, report.value);
+      if (code == Errc::ok) signed_ = exam;
+      // None of these adds a report: the room has the text, or asks for it again.
+      const Why why = answer.reason.why;
+      if ((is_repeat && answer.duplicate) || why == Why::countersigned ||
+          why == Why::reviewed_text_changed)
+        return;
+      if (code == Errc::ok || code == Errc::stale || code == Errc::already_final ||
+          code == Errc::unknown_exam) {
+        town_.local.report_acknowledged(report);
+      }
+    });
   }
 
   void add_addendum() {
@@ -130,8 +143,10 @@ class LocalSession {
 
   Town& town_;
   Centre& centre_;
+  const PersonId person_;
   Chance chance_;
   Caller caller_;
+  std::set<ExamId> sent_for_;
   ExamId signed_;                       ///< the last one, until it gets an addendum
   std::optional<Assignment> released_;  ///< given back, and perhaps signed all the same
 };

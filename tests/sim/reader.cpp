@@ -2,6 +2,7 @@
 // laptop in the middle and signs late; walks to another centre; logs in a second time elsewhere and
 // leaves the first screen standing; presses what an old page still shows; settles late reports.
 #include "messages/types/protocol/assignment_events.hpp"
+#include "tests/sim/any_command.hpp"
 #include "tests/sim/screen.hpp"
 #include "tests/sim/town.hpp"
 
@@ -115,6 +116,8 @@ void Reader::see(Screen& s, const Event& event) {
       event.kind != EventKind::read_suspended) {
     aside_ = {};
   }
+  const bool is_back = event.kind == EventKind::report_returned && is_in_hand(event.state);
+  if (is_back && &s == &screen()) given(event);
   if (event.kind == EventKind::report_late && &s == &screen()) settle_late(event);
   if (!is_taken_away(event.kind) || (event.exam && event.exam != s.held && event.exam != exam_))
     return;
@@ -258,8 +261,10 @@ void Reader::finish_now() {
 }
 
 void Reader::sign() {
-  const Sign report{exam_, epoch_, ReportId{chance_.draw() | 1}, "normal",
-                    chance_.percent(8) ? "embolism" : ""};
+  Sign report{exam_, epoch_, ReportId{chance_.draw() | 1}, usual_text(person(), exam_),
+              chance_.percent(8) ? "embolism" : ""};
+  if (const actors::Host* host = town_.centre(screen().caller.door()).host())
+    add_shown_readings(chance_, host->room().state(), report);
   give_up();
   screen().caller.send(report, [this, hand = Hand{exam_, epoch_}](const Answer& answer) {
     come_back_to(hand, answer);
@@ -311,10 +316,14 @@ bool Reader::do_otherwise() {
   return true;
 }
 
-/// Something must be read first: he has it in hand still. Not for ever.
+/// After a submitted signature, most readers wait for their next exam. The others sign again a few
+/// times, as a program of release 0.3.0 does.
 void Reader::come_back_to(const Hand& hand, const Answer& answer) {
   if (answer.code == Errc::ok && !answer.duplicate) after_signing(hand.exam);
-  if (answer.code != Errc::wrong_state || exam_ || epoch_ != hand.epoch) return;
+  const bool is_unsent =
+      answer.code == Errc::wrong_state || answer.reason.why == Why::reviewed_text_changed;
+  if (!is_unsent || exam_ || epoch_ != hand.epoch) return;
+  if (answer.reason.why == Why::kept_preliminary && number_ % 4 != 0) return;
   exam_ = hand.exam;
   given_up_ = {};
   if (++awaited_ > 2) {

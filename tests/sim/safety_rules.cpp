@@ -18,8 +18,14 @@ bool is_autonomous_reader(const Directory& directory, PersonId id) {
 
 bool was_adopted_by_autonomous_reader(const Directory& directory, const Exam& exam) {
   return std::ranges::any_of(exam.timeline, [&](const TimelineItem& item) {
+    // A colleague who only signs the last region has adopted nothing.
+    const auto is_adoption = [&](const TimelineItem& other) {
+      return other.index == item.index &&
+             static_cast<EventKind>(other.event) == EventKind::late_settled;
+    };
     return static_cast<EventKind>(item.event) == EventKind::report_validated &&
-           is_autonomous_reader(directory, item.by);
+           is_autonomous_reader(directory, item.by) &&
+           std::ranges::any_of(exam.timeline, is_adoption);
   });
 }
 
@@ -95,10 +101,12 @@ Answer SafetyRules::apply(room::Room& room, FedTime at, const Proposal& proposal
   if (room.level() != before || room.applied().value % entries_per_full_check == 0)
     check_all(state);
   const LedgerRules::Entry entry{state, proposal.command, answer, effects};
+  texts_.check(entry, proposal.session, parents);
   ledger_.check(entry, std::move(parents));
   check_instruction_is_recorded(entry, previous);
   check_receipts(entry, previous);
   note_if_held(state, proposal);
+  note_if_repeated(state, proposal.command);
   count_refusal(state, answer);
   return answer;
 }
@@ -117,6 +125,10 @@ void SafetyRules::check_family(const room::State& state, const Exam& parent) {
     if (child->purpose == Purpose::supervision) follow_review(state, *child, parent);
     check_urgency(state, *child, parent);
     check_call_task(state, *child);
+  }
+  for (const Countersignature& one : parent.countersignatures) {
+    if (countersigned_drafts_.insert(one.draft.text).second)
+      reviewed_lines_.merge(written_lines(one.draft.text));
   }
   check_versions(state, parent);
   check_withdrawal(state, parent);
@@ -139,8 +151,10 @@ void SafetyRules::follow_review(const room::State& state, const Exam& review, co
     }
   }
   for (const Report& report : review.reports) {
-    if (report.version)
-      reviewed_.try_emplace(report.id, last.shown).first->second.insert(report.text);
+    if (!report.version) continue;
+    const auto [texts, is_new] = reviewed_.try_emplace(report.id, last.shown);
+    if (!texts->second.insert(report.text).second && !is_new) continue;
+    for (const std::string& text : texts->second) reviewed_lines_.merge(written_lines(text));
   }
 }
 
@@ -161,6 +175,10 @@ void SafetyRules::check_versions(const room::State& state, const Exam& exam) {
   for (const Report& report : exam.reports) {
     if (!report.version || report.kind == ReportKind::withdrawal) continue;
     if (!versions_.emplace(report.id, report.text).second) continue;
+    if (!exam.regions.empty()) {
+      check_split_version(state, exam, report);
+      continue;
+    }
     if (!is_supervised_reader(state.directory(), report.author)) continue;
     const bool is_first = report.kind == ReportKind::final_;
     if (is_first && was_adopted_by_autonomous_reader(state.directory(), exam)) continue;
@@ -171,6 +189,32 @@ void SafetyRules::check_versions(const room::State& state, const Exam& exam) {
          "version " + std::to_string(report.version.value) + ", by supervised reader " +
              std::to_string(report.author.value) + ", was not reviewed",
          state, exam.id);
+  }
+}
+
+/// The room composes this text, so each new line of a supervised reader needs its review.
+void SafetyRules::check_split_version(const room::State& state, const Exam& exam,
+                                      const Report& version) {
+  const Directory& directory = state.directory();
+  const Texts all = written_lines(version.text);
+  Texts supervised;
+  if (version.kind == ReportKind::final_) {
+    for (const RegionText& region : exam.regions) {
+      const bool is_adopted = !region.reading && was_adopted_by_autonomous_reader(directory, exam);
+      if (!is_adopted && is_supervised_reader(directory, region.text.author))
+        supervised.merge(written_lines(region.text.text));
+    }
+  } else if (is_supervised_reader(directory, version.author)) {
+    supervised = all;
+  }
+  for (const Report& earlier : exam.reports) {
+    if (!earlier.version || earlier.version >= version.version) continue;
+    for (const std::string& line : written_lines(earlier.text)) supervised.erase(line);
+  }
+  count(SafetyCase::region_reviewed, !supervised.empty());
+  for (const std::string& line : supervised) {
+    if (all.contains(line) && !reviewed_lines_.contains(line))
+      fail("I24", "a split report has the unreviewed line \"" + line + '"', state, exam.id);
   }
 }
 
@@ -241,6 +285,27 @@ void SafetyRules::note_if_held(const room::State& state, const Proposal& proposa
   if (forwarded) std::visit(note, forwarded->report);
 }
 
+/// A program signs its text again, after colleagues have made the report final.
+void SafetyRules::note_if_repeated(const room::State& state, const Command& command) {
+  const auto* sign = std::get_if<Sign>(&command);
+  const auto* revise = std::get_if<ReviseReport>(&command);
+  const Exam* exam = sign || revise ? state.exams().find(state.resolve(exam_of(command))) : nullptr;
+  if (!exam) return;
+  const auto is_original = [&](const Report& text) {
+    return text.text.find(sign ? sign->text : revise->text) != std::string::npos &&
+           text.index < state.scalars().index;
+  };
+  if (std::ranges::any_of(exam->regions, is_original, &RegionText::text) ||
+      std::ranges::any_of(exam->countersignatures, is_original, &Countersignature::draft))
+    repeated_signatures_.insert(report_in(command));
+}
+
+bool SafetyRules::is_absorbed(ReportId report) const {
+  const auto held = held_texts_.find(report);
+  return repeated_signatures_.contains(report) ||
+         (held != held_texts_.end() && countersigned_drafts_.contains(held->second));
+}
+
 void SafetyRules::count_refusal(const room::State& state, const Answer& answer) {
   const Why why = answer.reason.why;
   count(SafetyCase::request_changed, why == Why::request_changed);
@@ -252,20 +317,10 @@ void SafetyRules::count_refusal(const room::State& state, const Answer& answer) 
   count(SafetyCase::other_text_after_review, !reviewed_texts(state, *exam).empty());
 }
 
-/// Adds the family's timelines, as "index:event/person".
 void SafetyRules::fail(const char* invariant, std::string what, const room::State& state,
                        ExamId id) {
   if (state.scalars().level < Level{11}) return;
-  if (state.local_room()) what += ", in a local room";
-  for (const auto& [member, slot] : state.exams().slots()) {
-    if (member != id && slot.record.parent != id) continue;
-    what += "; " + std::string(member == id ? "timeline" : name_of(slot.record.purpose));
-    for (const TimelineItem& item : slot.record.timeline) {
-      what += " " + std::to_string(item.index.value) + ":" +
-              std::string(name_of(static_cast<EventKind>(item.event))) + "/" +
-              std::to_string(item.by.value);
-    }
-  }
+  what += family_history(state, id);
   findings_.add(invariant, std::move(what), state.scalars().index, id);
 }
 

@@ -20,6 +20,7 @@
 #include "actors/host/host.hpp"
 #include "tests/sim/findings.hpp"
 #include "tests/sim/ledger_rules.hpp"
+#include "tests/sim/text_rules.hpp"
 
 namespace vigie::sim {
 
@@ -37,10 +38,16 @@ namespace vigie::sim {
   X(retries_ended_by_person) X(filed_after_merge) X(filed_after_move)                          \
   X(withdrawn_from_former_chart) X(patient_changed_after_closing)                              \
   X(instruction_filed) X(instruction_opened) X(instruction_acknowledged) X(instruction_phoned) \
-  X(instruction_overdue) X(injection_withdrawn) X(local_instruction)
+  X(instruction_overdue) X(injection_withdrawn) X(local_instruction)                           \
+  X(region_sent) X(completed_by_region) X(report_countersigned) X(author_went_on)              \
+  X(answer_seen) X(child_marked) X(returned_at_once) X(returned_to_queue)                      \
+  X(revision_countersigned) X(split_countersigned) X(local_countersignature)                   \
+  X(countersignature_stale) X(split_corrected) X(region_reviewed) X(answer_task_closed)        \
+  X(second_opinion_sent) X(held_text_marked) X(late_text_marked) X(mark_outlasts_call)         \
+  X(region_imported) X(answer_imported) X(mark_imported)
 // clang-format on
 
-/// The situations in which these rules and LedgerRules can fail, for the floors.
+/// The situations in which these rules, LedgerRules and TextRules can fail, for the floors.
 enum class SafetyCase {
 #define X(name) name,
   VIGIE_SIM_SAFETY_CASES(X)
@@ -73,6 +80,8 @@ class SafetyRules {
 
   /// The texts that a room has held, by the id under which they were sent.
   const std::map<ReportId, std::string>& held_texts() const { return held_texts_; }
+  /// The room has these words under another id: in a split report, or as a countersigned draft.
+  bool is_absorbed(ReportId report) const;
   const Counts& counts() const { return counts_; }
   LedgerRules& ledger() { return ledger_; }
 
@@ -111,10 +120,12 @@ class SafetyRules {
   void follow_review(const room::State& state, const Exam& review, const Exam& parent);
   Texts reviewed_texts(const room::State& state, const Exam& exam) const;
   void check_versions(const room::State& state, const Exam& exam);
+  void check_split_version(const room::State& state, const Exam& exam, const Report& version);
   void check_withdrawal(const room::State& state, const Exam& exam);
   void check_urgency(const room::State& state, const Exam& child, const Exam& parent);
   void follow_repeats(const Exam& exam, PersonId author, const ReviseReport& sent);
   void note_if_held(const room::State& state, const Proposal& proposal);
+  void note_if_repeated(const room::State& state, const Command& command);
   void count_refusal(const room::State& state, const Answer& answer);
   void fail(const char* invariant, std::string what, const room::State& state, ExamId id);
   Seen& seen(const room::State& state, ExamId id) { return seen_[{state.local_room(), id}]; }
@@ -127,11 +138,15 @@ class SafetyRules {
   std::map<std::pair<std::uint64_t, ExamId>, Seen> seen_;
   std::map<ReportId, Texts> reviewed_;  ///< by the reviewer's report, whose id an import keeps
   std::set<std::pair<ReportId, std::string>> versions_;  ///< checked where they first appeared
+  Texts reviewed_lines_;  ///< of all exams, because a region outlives its review and changes rooms
+  Texts countersigned_drafts_;
+  std::set<ReportId> repeated_signatures_;
   std::map<ReportId, std::string> held_texts_;
   /// The other ids under which a held text was sent.
   std::map<std::pair<ReportId, PersonId>, std::set<ReportId>> repeats_;
   Counts counts_{};
   LedgerRules ledger_{findings_, counts_};
+  TextRules texts_{findings_, counts_};
 };
 
 }  // namespace vigie::sim

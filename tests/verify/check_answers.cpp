@@ -4,6 +4,7 @@
 
 #include "tests/verify/checks.hpp"
 #include "tests/verify/content.hpp"
+#include "tests/verify/joint_reports.hpp"
 
 namespace vigie::verify {
 namespace {
@@ -100,6 +101,7 @@ class Answers {
     if (!record.changed_at(a.index)) return false;
     if (a.command != "sign") return true;
     return std::any_of(record.reports.begin(), record.reports.end(), [&](const auto& report) {
+      if (report.index == a.index && has_region_heading(report.text)) return true;
       Content content;
       content.command = "sign";
       content.exam = sent.exam.value;

@@ -4,6 +4,7 @@
 
 #include "messages/types/exam_number.hpp"
 #include "tests/verify/checks.hpp"
+#include "tests/verify/joint_reports.hpp"
 
 namespace vigie::verify {
 namespace {
@@ -14,7 +15,7 @@ std::vector<std::string_view> makers_of(EventKind kind) {
     case EventKind::request_submitted:
       return {"submit"};
     case EventKind::report_preliminary:
-      return {"preliminary", "sign", "file_report"};  // where something must be read first
+      return {"preliminary", "sign", "file_report", "settle_late"};  // a region, or a waiting text
     case EventKind::report_validated:
       return {"sign", "settle_late", "file_report"};
     case EventKind::report_late:
@@ -27,7 +28,7 @@ std::vector<std::string_view> makers_of(EventKind kind) {
       return {"delivery_result", "sign",       "settle_late", "revise_report",
               "file_report",     "close_task", "amend_closed"};
     case EventKind::report_revised:
-      return {"revise_report", "file_report"};
+      return {"revise_report", "file_report", "sign", "settle_late"};  // of a child exam too
     case EventKind::protocol_revised:
       return {"revise_protocol"};
     case EventKind::read_suspended:
@@ -116,11 +117,14 @@ class Events {
     const auto makes_it = [&](std::string_view command) {
       return std::ranges::count(makers, command) > 0;
     };
+    const bool countersigns = is_countersignature(journals_, e.index);
+    if (countersigns && (e.kind == EventKind::read_taken_over || e.kind == EventKind::change_acked))
+      return;
     if (!makes_it(entry->command) && std::ranges::none_of(entry->steps, makes_it)) {
       differ("event_differs", e, "comes of a " + std::string{entry->command});
     }
     if (e.kind == EventKind::report_validated && entry->exam != e.exam &&
-        !is_local_exam(entry->exam)) {
+        !is_local_exam(entry->exam) && !countersigns && !may_be_split(journals_, e.exam)) {
       differ("event_differs", e, "is of another exam than its entry");
     }
   }

@@ -10,6 +10,7 @@
 #include "messages/types/protocol/batch.hpp"
 #include "tests/verify/checks.hpp"
 #include "tests/verify/content.hpp"
+#include "tests/verify/joint_reports.hpp"
 #include "tests/verify/linear/history.hpp"
 
 namespace vigie::verify {
@@ -68,6 +69,10 @@ class HospitalSide {
   void learn_children(const History& history) {
     for (const AnswerLine& a : history.answers) {
       if (a.command == "ask_read" && a.code == Errc::ok) children_.insert(a.exam);
+      if (a.command == "sign" && a.code == Errc::wrong_state) waiting_.insert(a.index);
+    }
+    for (const ReportText& text : journals_.texts()) {
+      if (is_countersignature(journals_, text.index)) perhaps_children_.insert(text.exam);
     }
     for (const ExamId exam : journals_.recorded()) {
       if (journals_.record(exam)->number.empty()) children_.insert(exam);
@@ -140,7 +145,8 @@ class HospitalSide {
     bool any = false, known = is_from_local_room(r, exams, any);
     for (const ExamId exam : exams) {
       for (const ReportText* text : texts_[exam]) {
-        const bool is_ahead = preliminary && text->was_stored;  // of its forwarding
+        // It was sent before its forwarding, or before a colleague's reading.
+        const bool is_ahead = preliminary && (text->was_stored || waiting_.contains(text->index));
         if (!is_ahead && (text->preliminary != preliminary || !may_be_current(*text))) continue;
         any = true;
         if (!says(r, *text)) continue;
@@ -149,7 +155,7 @@ class HospitalSide {
         if (!preliminary) delivered_.insert(exam), arrived_.insert(text->index);
       }
     }
-    if (known || is_replacement(r, exams)) return;
+    if (known || is_replacement(r, exams) || is_joint_report(r, exams)) return;
     if (any) return wrong("report_text", r.exam + " was signed with another text");
     if (complete) wrong("report_unsigned", "nobody signed " + r.exam);
   }
@@ -196,6 +202,29 @@ class HospitalSide {
            std::ranges::any_of(journals_.texts(), [&](const ReportText& text) {
              return !text.preliminary && is_child(text.exam) && is_text_of(r, text.text);
            });
+  }
+
+  /// The log does not name a review's parent, so the texts of all child exams are candidates.
+  bool is_joint_report(const HospitalReport& r, const std::vector<ExamId>& exams) {
+    const bool is_split =
+        has_region_heading(r.text) &&
+        std::ranges::any_of(exams, [&](ExamId exam) { return may_be_split(journals_, exam); });
+    const bool is_addendum = r.text.starts_with("ADDENDUM");
+    std::vector<const ReportText*> candidates;
+    for (const ReportText& text : journals_.texts()) {
+      const bool is_own = std::ranges::count(exams, text.exam) > 0;
+      if (is_own     ? is_split || is_addendum
+          : is_split ? is_child(text.exam)
+                     : is_countersignature(journals_, text.index))
+        candidates.push_back(&text);
+    }
+    const auto joined = texts_joined_in(r, candidates);
+    const auto is_colleagues = [&](const ReportText* text) { return is_child(text->exam); };
+    if (!joined || (!is_split && std::ranges::none_of(*joined, is_colleagues))) return false;
+    if (r.status == "P") return true;
+    delivered_.insert(exams.begin(), exams.end());
+    for (const ReportText* text : *joined) arrived_.insert(text->index);
+    return true;
   }
 
   /// As hospitals get it: an addendum alone, or with the text that it adds to.
@@ -338,6 +367,7 @@ class HospitalSide {
   using Words = std::tuple<std::string, std::string, std::string, std::string>;
   std::map<Words, std::map<std::string, const HospitalReport*>> by_version_;  ///< by MSH-10
   std::set<ExamId> delivered_, children_, perhaps_children_;
+  std::set<LogIndex> waiting_;  ///< signatures that had to wait for a colleague
   std::set<LogIndex> arrived_;  ///< texts, by where they were signed
   std::set<std::pair<ExamId, LogIndex>> missing_;
 };

@@ -133,6 +133,8 @@ void Attention::settle(Role role, const std::string& wait, std::uint32_t through
 }
 
 void Attention::defer(PersonId person, const std::string& wait) {
+  const auto is_repeat = [&](const Deferral& one) { return one.wait == wait && one.by == person; };
+  if (person == exam().reader && std::ranges::any_of(exam().deferrals, is_repeat)) return;
   const Urgency urgency = exam().urgency;
   if (person == exam().reader)
     counts_.add(Counted::reader_actions, cause_of(urgency, "deferral"), cohort_, id_, room_.now());

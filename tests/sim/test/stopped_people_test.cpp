@@ -49,7 +49,7 @@ TEST(StoppedPeople, ExamsEscalateFromEveryStepInBothRooms) {
   auto coverage = expect_live_seeds(liveness_seeds);
   for (const std::string step :
        {"requested", "needs_info", "protocolled", "acquiring", "more_images", "held", "ready",
-        "reading", "preliminary", "signed"}) {
+        "reading", "preliminary", "submitted", "signed"}) {
     for (const char* kind : {"paged.", "paged_locally.", "duty_head."})
       EXPECT_GT(coverage[kind + step], 0u) << kind << step;
   }
@@ -60,20 +60,12 @@ TEST(StoppedPeople, ExamsEscalateFromEveryStepInBothRooms) {
 }
 
 TEST(StoppedPeople, TheCheckerFindsEachRemovedRow) {
-  const std::pair<const char*, const char*> rows[] = {{"regulator", "requested"},
-                                                      {"protocol", "requested"},
-                                                      {"answer", "needs_info"},
-                                                      {"scan", "protocolled"},
-                                                      {"images", "acquiring"},
-                                                      {"more_images", "more_images"},
-                                                      {"hold", "held"},
-                                                      {"transfer", "moved"},
-                                                      {"reader", "ready"},
-                                                      {"report", "reading"},
-                                                      {"final_report", "preliminary"},
-                                                      {"delivery", "signed"},
-                                                      {"call_hospital", "signed"},
-                                                      {"critical_result", "critical"}};
+  const std::pair<const char*, const char*> rows[] = {
+      {"regulator", "requested"}, {"protocol", "requested"},       {"answer", "needs_info"},
+      {"scan", "protocolled"},    {"images", "acquiring"},         {"more_images", "more_images"},
+      {"hold", "held"},           {"transfer", "moved"},           {"reader", "ready"},
+      {"report", "reading"},      {"final_report", "preliminary"}, {"colleague", "submitted"},
+      {"delivery", "signed"},     {"call_hospital", "signed"},     {"critical_result", "critical"}};
   for (const auto& [wait, step] : rows) EXPECT_TRUE(misses_a_page_without(wait, step)) << wait;
 }
 

@@ -20,6 +20,7 @@ void Commands::operator()(const Suspend& c) {
   Exam* exam = named(c.exam);
   if (!exam) return;
   mine(*exam, c.epoch, held);
+  must(!m.submitted_.contains(c.exam), {E::wrong_state}, "wrong_answer", "it is submitted");
   must(!exam->urgency_known || exam->urgency > Urgency::p1, {E::bad_value}, "wrong_answer",
        "only a p2 or p3 is set aside");
   may(!exam->urgency_known, {E::bad_value});
@@ -65,9 +66,7 @@ void Commands::operator()(const TellResult& c) {
   const bool in_hand =
       exam->holder == p.session && (exam->may & ~(his_to_read | bit(S::offered))) == 0;
   const bool has = in_hand || exam->signers.contains(who());
-  const bool wrote = std::any_of(exam->authors.begin(), exam->authors.end(),
-                                 [&](const auto& one) { return one.second == who(); });
-  must(has || wrote || exam->held_by.contains(who()), {E::not_holder});
+  must(has || exam->has_text_of(who()) || exam->held_by.contains(who()), {E::not_holder});
   may(!has, {E::not_holder});
 }
 
@@ -90,9 +89,7 @@ void Commands::may_ask(const Exam& exam, const AskRead& c) {
     must(finished, {E::unauthorised, E::wrong_state});
     of_his_house(exam);
   } else if (role() == Role::reader && finished) {
-    const bool wrote = std::any_of(exam.authors.begin(), exam.authors.end(),
-                                   [&](const auto& one) { return one.second == who(); });
-    must(wrote || !m.sharp_, {E::not_holder, E::wrong_state});
+    must(exam.has_text_of(who()) || !m.sharp_, {E::not_holder, E::wrong_state});
     may(!exam.signers.contains(who()), {E::not_holder});
   } else if (role() == Role::reader) {
     must(exam.holder == p.session || !m.sharp_, {E::not_holder, E::wrong_state}, "two_holders",
@@ -122,6 +119,7 @@ void Commands::operator()(const AskRead& c) {
     return;
   }
   Model::Door& door = m.doors_[p.door];
+  exam->is_split |= c.purpose == Purpose::region && m.level_ >= Level{12};
   if (!seen && door.maybe > 0) {  // which number it has is not known
     ++door.maybe;
     exam->children_maybe = true;
@@ -204,6 +202,9 @@ void Commands::operator()(const ReviseReport& c) {
   must(!exam->parent, {E::wrong_state}, "wrong_answer", "a child's report is its parent's");
   if (role() == Role::duty_head) {
     must(c.kind == ReportKind::withdrawal, {E::unauthorised});
+  } else if (exam->is_split && exam->has_text_of(who()) && !exam->signers.contains(who())) {
+    may(true, {E::not_holder});  // unless that text is a region
+    if (!seen) return m.blur(c.exam, *exam);
   } else if (m.sharp_) {
     must(exam->signers.contains(who()), {E::not_holder}, "wrong_answer", "he is not its author");
   } else {

@@ -334,6 +334,11 @@ void Commands::operator()(const Sign& c) {
     may(true, {E::already_final, E::stale, E::unknown_exam, E::wrong_state});
     return;
   }
+  // The room recognises the repeated text of a split report, under any id.
+  const bool may_repeat = exam->is_split && (exam->may & ~over) == 0 && exam->has_text_of(who);
+  if (may_repeat && !seen) return m.blur(c.exam, *exam);
+  if (may_repeat && seen->code == E::ok && seen->duplicate) return;
+  may(m.submitted_.contains(c.exam), {E::not_holder});  // its author has another exam
   const States open = waits | his_to_read;
   exam->authors[c.report] = who;
   if (!c.critical.empty()) exam->criticals.insert(c.report);
@@ -368,6 +373,7 @@ void Commands::operator()(const Sign& c) {
     finish(c.exam, *exam, c.report);
   } else if (sets_aside && awaits_others(*exam, false) && (exam->may & held) != 0) {
     m.go(c.exam, *exam, seen ? bit(S::preliminary) : exam->may | bit(S::preliminary));
+    m.submit_report(c.exam, *exam);
   } else if (!seen || seen->code == E::stale || seen->code == E::already_final) {
     exam->reports[c.report] = false;
   }

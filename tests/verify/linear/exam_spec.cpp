@@ -72,6 +72,7 @@ ExamSpec::ExamSpec(const std::vector<Step>& steps, bool may_end_unseen)
     accepted_ |= took && s.what == "accept";
     completed_ |= took && s.what == "acquisition_complete";
     images_ |= took && (s.what == "acquisition_complete" || s.what == "images_progress");
+    has_colleague_ |= took && s.what == "ask_read";
     if (s.exam && !first_) first_ = s.exam;
     seen_alive_[{s.session, s.incarnation}] = s.session_ended_after;
   }
@@ -93,6 +94,7 @@ std::vector<ExamSpec::State> ExamSpec::apply(const State& before, const Step& st
     const bool told = !step.answered || step.code == Errc::ok;
     if (told ? done(state, step, reason) : refused(state, step, reason)) {
       if (!told && step.what == "sign") state.kept.insert(step.report);
+      state.is_submitted |= step.what == "sign" && step.code == Errc::wrong_state;
       if (std::find(out.begin(), out.end(), state) == out.end()) out.push_back(std::move(state));
     } else if (why.what.empty() || why.kind == "impossible") {
       why = reason;
@@ -114,6 +116,13 @@ std::vector<ExamSpec::State> ExamSpec::unseen(const State& state, const Step& st
   const bool may_end = step.what == "answer_cancel" || step.what == "hand_over";  // granted, given
   if (may_end && state.stage < Stage::final_) add(Stage::gone);
   if (state.paused) return out;
+  // T60: a child exam's signature completes this report, or returns it to the queue.
+  const bool has_draft =
+      state.is_submitted || (has_colleague_ && state.stage == Stage::preliminary);
+  if (has_draft && state.stage >= Stage::ready && state.stage < Stage::final_) {
+    add(Stage::final_);
+    if (state.is_submitted) add(Stage::preliminary), add(Stage::ready);
+  }
   if (state.stage == Stage::suspended) {
     add(Stage::reading);  // the P0 is signed
     out.back().back = true;
@@ -298,8 +307,8 @@ bool ExamSpec::read_exam(State& s, const Step& step, Refused& why) const {
 
 bool ExamSpec::sign(State& s, const Step& step, Refused& why) const {
   if (s.stage == Stage::final_) {
-    return s.report == step.report || s.kept.contains(step.report) ||
-           no(why, "double_effect", "it had another final report");
+    return s.report == step.report || (!s.report && step.duplicate) ||
+           s.kept.contains(step.report) || no(why, "double_effect", "it had another final report");
   }
   State given = s;
   const bool last = s.stage == Stage::ready && !s.paused && s.readers.contains(step.session);

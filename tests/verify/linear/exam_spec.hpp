@@ -71,7 +71,8 @@ class ExamSpec {
     bool imaged = false;          ///< its images were complete before it had a protocol
     bool paused = false;          ///< on hold: `stage` is where it goes on
     bool back = false;            ///< taken up again, under an epoch that nobody was told
-    ReportId report;              ///< the final one
+    bool is_submitted = false;    ///< its signed text waits for a colleague
+    ReportId report;              ///< the final one; 0: a colleague completed it
     std::set<SessionId> readers;  ///< who had it
     std::set<ReportId> kept;      ///< late ones
     auto operator<=>(const State&) const = default;
@@ -99,10 +100,11 @@ class ExamSpec {
   bool sign(State& s, const Step& step, Refused& why) const;
   bool take(State& s, const Step& step, Refused& why) const;
 
-  bool submitted_ = false;  ///< a client submitted it
-  bool accepted_ = false;   ///< a client accepted it
-  bool completed_ = false;  ///< a client said that its images are complete
-  bool images_ = false;     ///< a client spoke of images
+  bool submitted_ = false;      ///< a client submitted it
+  bool accepted_ = false;       ///< a client accepted it
+  bool completed_ = false;      ///< a client said that its images are complete
+  bool images_ = false;         ///< a client spoke of images
+  bool has_colleague_ = false;  ///< a client asked for another reading
   bool may_end_unseen_;
   ExamId first_;
   std::map<Attached, std::int64_t> seen_alive_;  ///< at least until then

@@ -41,12 +41,14 @@ Prediction Model::apply(const Committed& entry, const Evidence& seen) {
     has_new_order_ = std::ranges::any_of(seen.shown, [](const Shown* one) {
       return !one->view && one->event.kind == EventKind::request_submitted;
     });
+    share_text(p);
     expect_review(p, seen.answer);
     if (numbered(p, seen.answer, out)) {
       Commands commands{*this, p, seen.answer, out};
       commands.run();
     }
     if (!seen.answer || seen.answer->code == Errc::ok) expect_replacement(p);
+    follow_submissions();
     follow_duty();
     if (seen.answer && out.predicted && !out.allows(seen.answer->code)) {
       const bool ok = seen.answer->code == Errc::ok;
@@ -64,55 +66,6 @@ Prediction Model::apply(const Committed& entry, const Evidence& seen) {
   for (const auto& [id, trail] : trail_before_) exams_[id].trail |= trail;
   take_shown(seen.shown, seen.given);
   return out;
-}
-
-/// From level 9 on a withdrawal may start a child exam, whose number no answer names. That child's
-/// report becomes the parent's, so the parent's state is unknown from here on.
-void Model::expect_replacement(const Proposal& p) {
-  const auto* closed = std::get_if<CloseTask>(&p.command);
-  if (level_ >= Level{11} && closed && closed->task == TaskKind::new_report) ++doors_[p.door].maybe;
-  const auto* filed = std::get_if<FileReport>(&p.command);
-  const auto* revision =
-      filed ? std::get_if<ReviseReport>(&filed->report) : std::get_if<ReviseReport>(&p.command);
-  if (level_ < Level{9} || !revision || revision->kind != ReportKind::withdrawal) return;
-  ++doors_[p.door].maybe;
-  if (Exam* parent = find(revision->exam)) blur(revision->exam, *parent);
-}
-
-/// R13: a supervised reader's text may start a review, whose number no answer names. The model does
-/// not compare texts, so it stops following that exam.
-void Model::expect_review(const Proposal& p, const Answer* seen) {
-  const auto* filed = std::get_if<FileReport>(&p.command);
-  const auto* settled = std::get_if<SettleLate>(&p.command);
-  if (!filed && !(settled && settled->adopt) && !is_report(p.command)) return;
-  const auto is_limited = [](const Person& person) {
-    return std::ranges::any_of(person.privileges, [](const Privilege& one) {
-      return one.status != PrivilegeStatus::autonomous;
-    });
-  };
-  const auto session = sessions_.find(p.session);
-  const bool is_reader = session != sessions_.end() && session->second.role == Role::reader;
-  const Person* signer = directory_.person(filed       ? filed->author
-                                           : is_reader ? session->second.person
-                                                       : PersonId{});
-  const ExamId id = filed ? exam_of(*filed) : exam_of(p.command);
-  Exam* exam = std::ranges::any_of(directory_.people, is_limited) ? find(id) : nullptr;
-  if (!exam || std::holds_alternative<Preliminary>(p.command)) return;
-  // It may be a review, whose end starts the next one.
-  if (exam->blurred && level_ >= Level{11}) ++doors_[p.door].maybe;
-  if (signer && !is_limited(*signer)) return;
-  if (filed || !seen || seen->code != Errc::ok) ++doors_[p.door].maybe;
-  blur(id, *exam);
-}
-
-/// T49: they follow their parent, unless a person has set them.
-void Model::doubt_child_urgencies(const Exam& parent) {
-  if (level_ < Level{11}) return;
-  for (const ExamId id : parent.children) {
-    Exam& child = exams_[id];
-    if (child.blurred || is_over(id)) continue;
-    set_urgency(id, child, std::min(child.urgency, parent.urgency), false);
-  }
 }
 
 void Model::fault(std::string_view kind, std::string what, ExamId exam) {

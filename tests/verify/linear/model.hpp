@@ -12,6 +12,7 @@
 // (until an answer names one).
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <set>
@@ -143,6 +144,7 @@ class Model {
     std::set<ExamId> children;
     std::set<ExamId> mandatory;   ///< of these: before its report
     bool children_maybe = false;  ///< it may have others
+    bool is_split = false;        ///< a colleague was asked for a region, from level 12 on
     bool phoned = false, reserved = false;
     bool pinned = false, pinned_known = true;
     bool critical = false, critical_maybe = false;
@@ -162,6 +164,9 @@ class Model {
     bool relaxed_maybe = false;    ///< whoever is there may read it, whenever his shift ends
     std::map<MessageId, Message> messages;
     std::set<std::string> numbers;  ///< accession numbers and study UIDs
+    bool has_text_of(PersonId person) const {
+      return std::ranges::any_of(authors, [&](const auto& one) { return one.second == person; });
+    }
     bool is(ExamState s) const { return may == bit(s); }
     /// Where on its way it may be, whatever paused it.
     States stages() const {
@@ -217,9 +222,6 @@ class Model {
   using Duties = std::vector<Duty>;
   void fault(std::string_view kind, std::string what, ExamId exam);
   void restart_offers();
-  void expect_replacement(const Proposal& p);
-  void expect_review(const Proposal& p, const Answer* seen);
-  void doubt_child_urgencies(const Exam& parent);
   void end_offer(ExamId id, Exam& exam);
   void fire_deadlines();
   void go(ExamId id, Exam& exam, States to);
@@ -285,6 +287,13 @@ class Model {
   /// How long it is expected to take; nothing: its protocol is not known.
   std::optional<Millis> reading_time(const Exam& exam) const;
   bool is_relaxed(const Exam& exam) const;
+  // model_children.cpp
+  void expect_replacement(const Proposal& p);
+  void expect_review(const Proposal& p, const Answer* seen);
+  void doubt_child_urgencies(const Exam& parent);
+  void share_text(const Proposal& p);
+  void submit_report(ExamId id, Exam& exam);
+  void follow_submissions();
   // commands_imaging.cpp
   void take_imaging(const Command& command);
   void add_numbers(ExamId id, Exam& exam, const std::vector<std::string>& numbers);
@@ -310,6 +319,7 @@ class Model {
   bool has_new_order_ = false;     ///< a client was shown that this entry submitted one
   Level level_{1};                 ///< of the rules
   std::set<ExamId> maybe_erased_;  ///< named by a Forget, whatever its answer
+  std::set<ExamId> submitted_;     ///< they keep their holder, who is free (T60)
   std::set<EstablishmentId> have_phoned_;
   std::set<std::pair<EstablishmentId, std::string>> imaging_numbers_;  ///< of studies and results
   Directory directory_;

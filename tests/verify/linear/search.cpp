@@ -116,7 +116,10 @@ class Groups {
       step.index = a->index;
       step.duplicate = a->duplicate;
       step.exam = o.said.exam ? o.said.exam : a->exam;
-      if (!says_something(step) || a->reason.why == Why::request_changed) return;
+      const Why why = a->reason.why;
+      const bool is_about_text = why == Why::request_changed || why == Why::reviewed_text_changed ||
+                                 (why == Why::kept_preliminary && a->code == Errc::not_holder);
+      if (!says_something(step) || is_about_text) return;
     }
     if (step.what == "amend" || step.what == "attach") return;
     if (!o.said.exam && o.said.orders.empty()) return;

@@ -57,6 +57,32 @@ class Steering {
   }
 };
 
+TEST(Steering, TheAuthorOfASubmittedReportIsFreeFromLevel12On) {
+  for (const Level level : {Level{11}, Level{12}}) {
+    Steering s;
+    s.night.node(SetLevel{level});
+    const ExamId region = s.ask_read(Purpose::region);
+    s.night.ask(Story::ana, Sign{s.exam, s.epoch, {0x80}, "chest"}, Errc::wrong_state);
+    s.night.given(s.night.last(), region, Story::ana);
+    level == Level{12} ? s.sound() : s.faulty("bad_assignment");
+  }
+}
+
+TEST(Steering, ASubmittedReportBecomesFinalOnlyWithItsLastRegion) {
+  for (const bool is_region_signed : {false, true}) {
+    Steering s;
+    s.night.node(SetLevel{Level{12}});
+    const ExamId region = s.ask_read(Purpose::region);
+    const Epoch epoch{0, s.night.last()};
+    s.night.given(s.night.last(), region, Story::bob);
+    s.night.ask(Story::bob, AcceptOffer{region, epoch});
+    s.night.ask(Story::ana, Sign{s.exam, s.epoch, {0x80}, "chest"}, Errc::wrong_state);
+    if (is_region_signed) s.night.ask(Story::bob, Sign{region, epoch, {0x81}, "head"});
+    s.night.read("board", s.night.last(), {{s.exam, ExamState::validated}});
+    is_region_signed ? s.sound() : s.faulty("stale_read");
+  }
+}
+
 TEST(Steering, WhatTheDutyHeadPausesIsNobodysUntilItGoesOn) {
   Steering s;
   s.night.ask(Story::head, Hold{s.exam, "why"});

@@ -521,6 +521,26 @@ TEST(Children, AreReadForTheirParentsAndNoHospitalGetsTheirReports) {
   EXPECT_TRUE(night.check().has("report_of_child")) << to_text(night.check());
 }
 
+TEST(Children, ASplitReportHasOnlyLinesThatWereSigned) {
+  Night night;
+  night.read_once_more("rate rompue", Purpose::region);
+  const std::string start =
+      "AUTRES RÉGIONS - LECTURE : Ana\n" + Night::text + "\n\nRÉGION THORAX - LECTURE : Bob\n";
+  night.reports["0003.hl7"] = night.hl7("C", "ID-3", start + "rate rompue");
+  EXPECT_TRUE(night.check().ok()) << to_text(night.check());
+  night.reports["0003.hl7"] = night.hl7("C", "ID-3", start + "rate normale");
+  EXPECT_TRUE(night.check().has("report_text"));
+}
+
+TEST(Children, AReviewBecomesTheReportOnlyIfItCountersigns) {
+  for (const LogIndex countersigns : {LogIndex{}, LogIndex{13}}) {
+    Night night;
+    night.read_once_more("hématome", Purpose::supervision, countersigns);
+    night.reports["0003.hl7"] = night.hl7("C", "ID-3", "hématome");
+    EXPECT_EQ(night.check().has("report_text"), !countersigns) << to_text(night.check());
+  }
+}
+
 TEST(Evidence, LeavesOutALineThatWasBeingWritten) {
   Night night;
   night.tails["ana.jsonl"] = "{\"t\":2000,\"client\":\"an";

@@ -271,14 +271,15 @@ class Night {
         {{"exam", exam.value}, {"epoch", {0, 8}}});
   }
   /// At 14 Ana asks for a reading once more, at 15 Bob signs it.
-  void read_once_more(const std::string& words) {
+  void read_once_more(const std::string& words, Purpose purpose = Purpose::second_opinion,
+                      LogIndex countersigns = {}) {
     AskRead ask_read;
     ask_read.exam = exam;
-    ask_read.purpose = Purpose::second_opinion;
+    ask_read.purpose = purpose;
     ask_read.question = "?";
     push_entry(entry(14, ana, 5, ask_read));
     ask("ana", ana, 1014, 5, "ask_read", 14, {{"exam", exam.value}}, {{"exam", child.value}});
-    push_entry(entry(15, bob, 1, Sign{child, {0, 14}, {0x90}, words}));
+    push_entry(entry(15, bob, 1, Sign{child, {0, 14}, {0x90}, words, {}, 0, {}, countersigns}));
     const json mine = {{"exam", child.value}, {"epoch", {0, 14}}};
     json said = mine;
     said.update({{"report", hex16(0x90)}, {"text", hex16(fnv(words))}});
