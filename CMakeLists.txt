@@ -150,7 +150,7 @@ vigie_module(nodes/hospital FOLDERS plan memory intake alone
 vigie_module(nodes/mllp DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
              nodes/hospital nodes/pdf PRIVATE_DEPS storage/files EXTERNAL OpenSSL::SSL Threads::Threads)
 vigie_module(nodes/client DEPS messages/types config/settings nodes/link PRIVATE_DEPS messages/codec storage/files
-             EXTERNAL cppzmq libzmq nlohmann_json::nlohmann_json PkgConfig::sodium)
+             messages/workflow EXTERNAL cppzmq libzmq nlohmann_json::nlohmann_json PkgConfig::sodium)
 vigie_module(nodes/invitation DEPS messages/types PRIVATE_DEPS actors/core/room config/settings nodes/link)
 
 vigie_module(nodes/site DEPS config/settings

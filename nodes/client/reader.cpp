@@ -32,8 +32,13 @@ Outcome outcome_of(const Answer& answer, const AssignmentRecord& record) {
   const std::string text = text_of(Error{code, answer.text, answer.reason}, Language::english);
   if (code == Errc::ok) return {Outcome::done, text};
   if (code == Errc::kept) return {Outcome::stored, text + "; phone the hospital", code};
+  if (code == Errc::timeout) return {Outcome::queued, only_on_workstation, code};
   if (code == Errc::wrong_state && (why == Why::kept_preliminary || why == Why::filed_late))
     return {Outcome::awaits_review, text, code};
+  // The reader has another exam by now. A program that waits and signs in a loop must stop.
+  if (code == Errc::not_holder && why == Why::kept_preliminary && !record.has_waited)
+    return {Outcome::awaits_review, text, code};
+  if (why == Why::reviewed_text_changed) return {Outcome::refused, text, code};
   const bool is_lost = code == Errc::stale || code == Errc::not_holder || code == Errc::moved ||
                        code == Errc::already_final || code == Errc::unknown_exam ||
                        code == Errc::erased;
@@ -41,47 +46,71 @@ Outcome outcome_of(const Answer& answer, const AssignmentRecord& record) {
   return {Outcome::taken_away, loss_text(record) + ": " + text, code};
 }
 
+/// A repeated signature gets the answer to the first, unless that was refused.
+Answer send_signature(ReaderLink& link, ReaderLink::Lock& held, AssignmentRecord& record,
+                      const Command& sign, Millis timeout) {
+  OutgoingPtr text = record.signature;
+  const bool is_repeated =
+      text && text->answer && is_forwarded(*text->answer) && is_same_text(text->command, sign);
+  if (!is_repeated) record.signature = text = link.add_text(sign);
+  return link.wait_for_answer(held, text, timeout);
+}
+
 /// Sends one step of a reading, with the assignment's exam and epoch.
 template <class Step>
-Outcome send_step(ReaderLink& link, ReaderLink::Lock& held, AssignmentRecord& record, Step step) {
+Outcome send_step(ReaderLink& link, ReaderLink::Lock& held, AssignmentRecord& record, Step step,
+                  Millis timeout = no_timeout) {
   step.exam = record.seen->exam;
   const auto is_shown = [&] { return link.state().exam() == step.exam; };
   step.epoch = is_shown() && record.is_open ? link.state().card->epoch : record.epoch;
   const AssignmentRecord sent = record;  // another thread may acknowledge a change meanwhile
   record.is_sending = true;
-  const Answer answer = link.send(held, step);
+  const Answer answer = std::is_same_v<Step, Sign>
+                            ? send_signature(link, held, record, step, timeout)
+                            : link.send(held, step, timeout);
   record.is_sending = false;
   Outcome outcome = outcome_of(answer, record);
+  outcome.why = answer.reason.why;
+  const bool is_on_its_way = outcome.kind == Outcome::stored || outcome.kind == Outcome::queued;
+  record.note_own_step();
+  if (outcome.kind != Outcome::done && !is_on_its_way) record.note_refusal();
   if (answer.reason.why == Why::request_changed) {  // the state may follow the answer
     const auto is_known = [&] { return change_in(link.state(), sent).kind == Outcome::changed; };
-    (void)link.wait(held, no_timeout, [&] { return is_known() || !is_shown(); });
+    (void)link.wait(held, timeout, [&] { return is_known() || !is_shown(); });
     if (is_known()) return change_in(link.state(), sent);
     record.is_open = false;  // if the reader still has it, next_offer() returns it again
     return outcome;
   }
-  if (outcome.kind == Outcome::awaits_review && !answer.duplicate)
-    record.review_asked = answer.index;
   const bool is_last = !holds_any<AcceptOffer, Preliminary>(Command{step});
   if (outcome.kind == Outcome::taken_away || (is_last && outcome.kind == Outcome::done)) {
     record.is_open = false;
     if (!is_shown() || link.state().card->epoch == step.epoch) link.finish(step.exam, step.epoch);
   }
-  if (link.end() || (is_last && outcome.kind == Outcome::stored)) record.is_open = false;
+  if (link.end() || (is_last && is_on_its_way)) record.is_open = false;
   return outcome;
 }
 
 template <class Report>
-Outcome send_text(ReaderLink& link, AssignmentRecord& record, std::string text,
-                  std::string critical) {
-  if (text.find_first_not_of(" \t\r\n") == std::string::npos)
-    return {Outcome::refused, "the report is empty", Errc::bad_value};
+Outcome send_text(ReaderLink& link, AssignmentRecord& record, Report report, Millis timeout) {
   auto held = link.lock();
-  const Report report{record.seen->exam, record.epoch,        ReportId{draw_id()},
-                      std::move(text),   std::move(critical), record.seen->revision};
+  if (report.text.find_first_not_of(" \t\r\n") == std::string::npos) {
+    record.note_refusal();
+    return {Outcome::refused, "the report is empty", Errc::bad_value};
+  }
+  report.exam = record.seen->exam;
+  report.report = ReportId{draw_id()};
+  report.revision = record.seen->revision;
   Outcome change = change_in(link.state(), record);
-  if (change.kind != Outcome::changed) return send_step(link, held, record, report);
+  if (change.kind != Outcome::changed) return send_step(link, held, record, report, timeout);
   link.texts().on_refused(report);
+  record.note_refusal();
   return change;
+}
+
+Sign signature_of(ExamId exam, std::string text, std::string critical, const SignOptions& options) {
+  Sign sign{exam, {}, {}, std::move(text), std::move(critical)};
+  if (options.confirmed && options.confirmed->exam == exam) sign.seen = options.confirmed->seen;
+  return sign;
 }
 
 }  // namespace
@@ -111,9 +140,11 @@ Outcome Assignment::check() const {
   if (const auto& end = link_->end()) return {Outcome::taken_away, end->what, end->code};
   const ReaderState& state = link_->state();
   const ExamId exam = record_->seen->exam;
-  if (state.exam() == exam || state.set_aside == exam || record_->is_sending)
-    return change_in(state, *record_);
-  return {Outcome::taken_away, loss_text(*record_), Errc::stale};
+  const bool is_held = state.exam() == exam || state.set_aside == exam || record_->is_sending;
+  Outcome outcome = is_held ? change_in(state, *record_)
+                            : Outcome{Outcome::taken_away, loss_text(*record_), Errc::stale};
+  if (outcome.kind != Outcome::done) record_->note_own_step();
+  return outcome;
 }
 
 Outcome Assignment::accept() {
@@ -140,24 +171,33 @@ void Assignment::acknowledge(const Outcome& change) {
   if (!change.request || change.request->exam != record_->seen->exam) return;
   const ExamCard& card = *(record_->seen = change.request);
   record_->is_acknowledged = true;
+  record_->note_own_step();
   link_->post(AckChange{{card.exam, {}}, card.modality, card.side, card.procedure, card.revision});
 }
 
-Outcome Assignment::sign(std::string text, std::string critical) {
-  return send_text<Sign>(*link_, *record_, std::move(text), std::move(critical));
+Outcome Assignment::countersign(const Draft& draft, std::string text, std::string critical,
+                                const SignOptions& options) {
+  if (!draft.index) return {Outcome::refused, "take the draft from details()", Errc::bad_value};
+  Sign sign = signature_of(request().exam, std::move(text), std::move(critical), options);
+  sign.countersigns = draft.index;
+  return send_text(*link_, *record_, std::move(sign), options.timeout);
 }
 
-Outcome Assignment::send_preliminary(std::string text, std::string critical) {
-  return send_text<Preliminary>(*link_, *record_, std::move(text), std::move(critical));
+Outcome Assignment::sign(std::string text, std::string critical, const SignOptions& options) {
+  Sign sign = signature_of(request().exam, std::move(text), std::move(critical), options);
+  return send_text(*link_, *record_, std::move(sign), options.timeout);
+}
+
+Outcome Assignment::send_preliminary(std::string text, std::string critical, Millis timeout) {
+  return send_text(*link_, *record_, Preliminary{{}, {}, {}, std::move(text), std::move(critical)},
+                   timeout);
 }
 
 bool Assignment::wait_for_review(Millis timeout) {
   auto held = link_->lock();
-  const ReaderState& state = link_->state();
-  const auto waited = link_->wait(held, timeout, [&] {
-    return state.exam() != record_->seen->exam ||
-           (!state.awaits_review && state.as_of >= record_->review_asked);
-  });
+  record_->has_waited = true;
+  const auto waited =
+      link_->wait(held, timeout, [&] { return !link_->awaits_colleague(record_->seen->exam); });
   return waited || link_->end();
 }
 
@@ -177,22 +217,37 @@ Result<Reader> Reader::open(ReaderOptions options) {
   auto link = std::make_shared<ReaderLink>(std::move(*client), person, options.post, *texts);
   auto held = link->lock();
   if (const auto in = link->wait_for_login(held, options.open_timeout); !in) return in.error();
-  for (const Command& report : *unanswered) link->send(held, report);
-  if (const auto set = link->set_mode(held, options.mode); !set) return set.error();
+  link->resume_texts(held, *unanswered, options.open_timeout);
+  if (link->state().off_duty != OffDuty::set_away) {
+    if (const auto set = link->set_mode(held, options.mode); !set) return set.error();
+  }
   held.unlock();
   return Reader(link);
 }
 
 Result<Assignment> Reader::next_offer(Millis timeout) {
   auto held = link_->lock();
-  const auto record = link_->next_offer(held, timeout);
+  const auto record = link_->next_offer(held, timeout, true);
   if (!record) return record.error();
   return Assignment(link_, *record);
 }
 
-Result<Event> Reader::next_event(Millis timeout) {
+Result<Assignment> Reader::next_exam(Millis timeout) {
   auto held = link_->lock();
-  return link_->next_event(held, timeout);
+  const auto record = link_->next_offer(held, timeout, false);
+  if (!record) return record.error();
+  return Assignment(link_, *record);
+}
+
+Result<Notice> Reader::next_notice(Millis timeout) {
+  auto held = link_->lock();
+  return link_->next_notice(held, timeout);
+}
+
+Result<Event> Reader::next_event(Millis timeout) {
+  const auto notice = next_notice(timeout);
+  if (!notice) return notice.error();
+  return notice->event;
 }
 
 ReaderState Reader::state() const {
@@ -210,9 +265,9 @@ Result<void> Reader::set_mode(ReaderMode mode) {
   return link_->set_mode(held, mode);
 }
 
-Answer Reader::send(const Command& command) {
+Answer Reader::send(const Command& command, Millis timeout) {
   auto held = link_->lock();
-  return link_->send(held, command);
+  return link_->send(held, command, timeout);
 }
 
 void Reader::close() {

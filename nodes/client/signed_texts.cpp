@@ -2,6 +2,7 @@
 
 #include <sodium.h>
 
+#include <algorithm>
 #include <array>
 #include <cstdlib>
 
@@ -18,13 +19,24 @@ std::filesystem::path user_state_folder() {
   return home && *home != 0 ? std::filesystem::path(home) / ".local/state/vigie" : "";
 }
 
+std::string frame_of_text(const Command& command) {
+  return codec::encode_client({ClientRequest{{}, {}, {}, {}, command}});
+}
+
+std::optional<Command> text_in_frame(const std::string& bytes) {
+  const auto frame = codec::decode_client(bytes);
+  const auto* request =
+      frame && !frame->empty() ? std::get_if<ClientRequest>(&frame->front()) : nullptr;
+  return request && is_report(request->command) ? std::optional(request->command) : std::nullopt;
+}
+
+}  // namespace
+
 const std::string& signed_text(const Command& command) {
   if (const auto* sign = std::get_if<Sign>(&command)) return sign->text;
   if (const auto* revise = std::get_if<ReviseReport>(&command)) return revise->text;
   return std::get<Preliminary>(command).text;
 }
-
-}  // namespace
 
 Result<SignedTexts> SignedTexts::open(std::filesystem::path parent, const PublicKey& key,
                                       PersonId person) {
@@ -43,8 +55,8 @@ Result<SignedTexts> SignedTexts::open(std::filesystem::path parent, const Public
   return texts;
 }
 
-std::filesystem::path SignedTexts::path_of(ReportId report) const {
-  return folder_ / (std::to_string(report.value) + ".signed");
+std::filesystem::path SignedTexts::path_of(ReportId report, const char* suffix) const {
+  return folder_ / (std::to_string(report.value) + suffix);
 }
 
 std::filesystem::path SignedTexts::path_of(ExamId exam) const {
@@ -53,17 +65,20 @@ std::filesystem::path SignedTexts::path_of(ExamId exam) const {
 
 Result<std::vector<Command>> SignedTexts::unanswered() const {
   std::vector<Command> commands;
+  std::vector<std::pair<std::filesystem::file_time_type, std::filesystem::path>> by_age;
   for (const auto& path : files::list(folder_)) {
-    if (path.extension() != ".signed") continue;
-    const auto frame = codec::decode_client(files::read(path).value_or(""));
-    const auto* request =
-        frame && !frame->empty() ? std::get_if<ClientRequest>(&frame->front()) : nullptr;
-    if (!request || !is_report(request->command)) {
+    std::error_code unreadable;  // it is reported below
+    if (path.extension() == ".signed") by_age.emplace_back(last_write_time(path, unreadable), path);
+  }
+  std::ranges::sort(by_age);
+  for (const auto& [written_at, path] : by_age) {
+    const auto command = text_in_frame(files::read(path).value_or(""));
+    if (!command) {
       return Error{Errc::corrupt, path.string() +
                                       ": this signed text cannot be read; check its "
                                       "exam's report, then move the file away"};
     }
-    commands.push_back(request->command);
+    commands.push_back(*command);
   }
   return commands;
 }
@@ -72,13 +87,36 @@ std::string SignedTexts::unsent(ExamId exam) const {
   return files::read(path_of(exam)).value_or("");
 }
 
+void SignedTexts::remove_unsent(ExamId exam) const { (void)files::remove(path_of(exam)); }
+
+std::vector<std::pair<Command, std::string>> SignedTexts::notices() const {
+  std::vector<std::pair<Command, std::string>> notices;
+  for (const auto& path : files::list(folder_)) {
+    if (path.extension() != ".notice") continue;
+    const std::string content = files::read(path).value_or("");
+    const std::size_t end = content.find('\n');
+    if (auto text = text_in_frame(content.substr(end + 1)))
+      notices.emplace_back(std::move(*text), content.substr(0, end));
+  }
+  return notices;
+}
+
+void SignedTexts::save_notice(const Command& command, std::string said) const {
+  std::ranges::replace(said, '\n', ' ');
+  (void)files::replace(path_of(report_in(command), ".notice"),
+                       said + '\n' + frame_of_text(command));
+}
+
+void SignedTexts::remove_notice(ReportId report) const {
+  (void)files::remove(path_of(report, ".notice"));
+}
+
 void SignedTexts::on_signed(const Command& command) const {
-  (void)files::replace(path_of(report_in(command)),
-                       codec::encode_client({ClientRequest{{}, {}, {}, {}, command}}));
+  (void)files::replace(path_of(report_in(command)), frame_of_text(command));
 }
 
 void SignedTexts::on_accepted(const Command& command) const {
-  (void)files::remove(path_of(exam_of(command)));
+  remove_unsent(exam_of(command));
   (void)files::remove(path_of(report_in(command)));
 }
 

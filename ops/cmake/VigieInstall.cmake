@@ -109,7 +109,7 @@ install(TARGETS vigie-client ARCHIVE COMPONENT vigie-dev)
 set(headers "")
 file(GLOB client CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/nodes/client/*.hpp")
 # Only the library's own sources include these.
-list(FILTER client EXCLUDE REGEX "/(local_link|merged_lists|older_nodes|reader_link|reader_rooms|room_choice|session_pair|signed_texts)\\.hpp$")
+list(FILTER client EXCLUDE REGEX "/(local_link|merged_lists|older_nodes|reader_[a-z]+|room_choice|session_pair|signed_texts)\\.hpp$")
 foreach(header IN LISTS client)
   _vigie_headers("${header}" headers)
 endforeach()

@@ -72,7 +72,7 @@ components:
       schema: {type: integer, format: int64}
   schemas:
     ReadBack:
-      x-optional: [questions, critical, seen]
+      x-optional: [questions, critical, seen, images_changed]
       properties:
         text: {type: string}
         altered: {type: boolean, description: It differs from the text as typed.}
@@ -82,9 +82,10 @@ components:
           items:
             type: string
             enum: [opposite_side, sides_differ, normal_conclusion, empty_conclusion, unfilled_field, unread_message, critical_lost, cancel_asked,
-                   colleague_answer, region_unread]
+                   colleague_answer, region_unread, replaces_report]
         questions: {type: object, additionalProperties: {type: string}, description: Each warning in words.}
         critical: {type: string, description: The critical finding of the text that a correction or a countersignature replaces.}
+        images_changed: {type: string, description: "One more question, unless you know that the author has reloaded the images."}
         seen:
           type: integer
           format: int64

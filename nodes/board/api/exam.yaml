@@ -7,6 +7,14 @@ paths:
       parameters: [{$ref: exam}, {$ref: role}, {$ref: reason}, {$ref: urlReason}]
       x-reply: {$ref: Exam}
       x-errors: [409]
+  /exams/{name}/details:
+    get:
+      operationId: getReadingDetails
+      summary: All that the reader's page shows of an exam, for a reading client
+      description: For a further reading, `original` is the parent exam, if you may see it.
+      parameters: [{$ref: exam}, {$ref: role}, {$ref: reason}, {$ref: urlReason}]
+      x-reply: {$ref: ReadingDetails}
+      x-errors: [409]
   /exams:
     get:
       operationId: listExams
@@ -56,6 +64,12 @@ paths:
       x-errors: [404, 409]
 components:
   schemas:
+    ReadingDetails:
+      x-optional: [original]
+      properties:
+        exam: {$ref: Exam}
+        original: {$ref: Exam}
+        summary: {type: string, description: "Both as plain text, with English labels. Show it, and do not parse it."}
     Patient:
       description: Empty keys are left out.
       properties:

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "messages/replies/exam.hpp"
+#include "messages/workflow/reading_summary.hpp"
 #include "messages/workflow/report_review.hpp"
 
 namespace vigie::board {
@@ -17,12 +18,14 @@ class RecentExams {
   struct Entry {
     std::string exam;
     presentation::ReportFile file;
+    bool has_image_change = false;
   };
 
   /// @return Null if its patient payload is withheld. Valid until the next call.
   const Entry* remember(const replies::ExamDetail& detail) {
     if (detail.withheld || detail.extras.lacks("sealed")) return nullptr;
-    Entry entry{detail.exam, presentation::report_file(detail)};
+    Entry entry{detail.exam, presentation::report_file(detail),
+                presentation::has_image_change(detail)};
     std::erase_if(entries_, [&](const Entry& old) { return old.exam == entry.exam; });
     if (entries_.size() == count_max) entries_.pop_front();
     return &entries_.emplace_back(std::move(entry));

@@ -1,4 +1,5 @@
 // GET exams and GET exams/NUMBER: the node's reply, with the user's actions and alerts.
+// GET exams/NUMBER/details: the same for a reading client, with the original exam and a summary.
 // GET due-alerts: what a locked screen must sound.
 // POST birth-date: how the order form will read what was typed.
 #include "actors/core/room/visibility.hpp"
@@ -6,6 +7,7 @@
 #include "messages/support/timestamps.hpp"
 #include "messages/workflow/birth_date.hpp"
 #include "messages/workflow/exam_name.hpp"
+#include "messages/workflow/reading_summary.hpp"
 #include "nodes/board/exams/annotations.hpp"
 #include "nodes/board/exams/exam_list.hpp"
 #include "nodes/board/json/patient_json.hpp"
@@ -103,7 +105,7 @@ void answer_exam_list(Worker& worker, ListAnswer answer, const Call& call,
       call.reply);
 }
 
-void answer_exam(const Call& call, Json& reply) {
+Json exam_json(const Call& call, Json reply) {
   drop_facts(reply);
   auto exam = replies::read<replies::ExamDetail>(reply);
   exam.now = utc_now();
@@ -111,7 +113,28 @@ void answer_exam(const Call& call, Json& reply) {
   annotator_for(call).annotate(exam);
   reply = replies::to_json(exam);
   open_payloads(reply);
+  return reply;
+}
+
+void answer_exam(const Call& call, Json& reply) { call.answer(exam_json(call, std::move(reply))); }
+
+void answer_with_original(const Json& exam, const Call& call, const QueryReply& parent) {
+  if (client::is_temporary(parent.code)) return call.refuse({parent.code, {}});
+  const auto original = replies::parse<replies::ExamDetail>(parent.json);
+  const bool is_shown = parent.code == Errc::ok && original && !original->withheld;
+  Json reply = {{"exam", exam_json(call, exam)},
+                {"summary", presentation::reading_summary(replies::read<replies::ExamDetail>(exam),
+                                                          is_shown ? &*original : nullptr)}};
+  if (is_shown) reply["original"] = exam_json(call, replies::to_json(*original));
   call.answer(reply);
+}
+
+void answer_reading_details(const Call& call, Json& reply) {
+  const auto exam = replies::read<replies::ExamDetail>(reply);
+  if (exam.withheld) return call.refuse({Errc::unauthorised, {}});
+  if (exam.parent.empty()) return answer_with_original(reply, call, {});
+  call.ask_raw(with_role(call, call.query_for(QueryKind::exam, exam.parent)),
+               std::bind_front(answer_with_original, reply));
 }
 
 void answer_birth_date(const Call& call) {
@@ -201,6 +224,9 @@ void add_exam_routes(Routes& routes, Services& board) {
   });
   routes.add("GET", "exams/{name}", [](const Call& call) {
     call.ask(with_role(call, call.query_for(QueryKind::exam, call.rest)), answer_exam);
+  });
+  routes.add("GET", "exams/{name}/details", [](const Call& call) {
+    call.ask(with_role(call, call.query_for(QueryKind::exam, call.rest)), answer_reading_details);
   });
   routes.add("POST", "reason", check_reason);
   routes.add("POST", "search", search_exams);

@@ -76,9 +76,12 @@ Exam printed_record(const replies::ExamDetail& exam, const Directory& directory)
     record.purpose = exam.purpose.value_or(Purpose::none);
   }
   for (const replies::TimelineRow& item : exam.timeline) {
-    if (item.event != EventKind::procedure_changed && item.event != EventKind::change_acked)
-      continue;
-    record.timeline.push_back({item.index, {}, {}, {}, static_cast<std::uint8_t>(item.event)});
+    record.timeline.push_back(
+        {item.index, {item.at.value}, {}, {}, static_cast<std::uint8_t>(item.event)});
+  }
+  if (exam.critical_result) {
+    for (const replies::CriticalMarkRow& mark : exam.critical_result->marks)
+      record.critical_marks.push_back({mark.finding, {}, {}, mark.purpose, {}, {mark.at.value}});
   }
   for (const replies::ReportRow& row : exam.reports) {
     record.reports.push_back(signed_text_of(row, directory));
@@ -206,6 +209,8 @@ WebAnswer read_back_answer(const WebRequest& request, const RecentExams::Entry& 
                 {"warnings", Json::array()},
                 {"unfilled_fields", review->unfilled_fields}};
   if (exam.file.seen) reply["seen"] = exam.file.seen.value;
+  if (exam.has_image_change)
+    reply["images_changed"] = presentation::image_change_question(language_of(request));
   for (const auto& [code, text] : review->questions) {
     reply["warnings"].push_back(code);
     reply["questions"][std::string(code)] = text.in(language_of(request));

@@ -610,6 +610,7 @@ class Routes(BusyRoom):
         self.assertNotIn("ack_change", self.ok(self.at(TECHNOLOGIST), f"GET exams/{exam}")["allows"])
         self.acknowledge_change(READER, exam, "left")
 
+        self.assertIn("side left", self.ok(reader, f"GET exams/{exam}/details")["summary"])
         route = f"POST exams/{exam}/read-back"
         self.assertEqual(self.ok(reader, route, {"text": "Hématome gauche."}),
                          {"text": "Hématome gauche.", "altered": False, "warnings": [],

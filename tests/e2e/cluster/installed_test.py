@@ -16,6 +16,7 @@ from federation.board import Board
 from federation.browser import Browser
 from federation.ports import free_base
 from support.programs import OPS, bin_dir
+from support.reading.rig import Program
 
 LINK = re.compile(r"\]\((?!\w+:)([^)\s#]+)")
 CODE_BLOCK = re.compile(r"(?ms)^```.*?^```")  # a C++ lambda looks like a link
@@ -149,10 +150,12 @@ class Installed(unittest.TestCase):
         (home / ".local/state/vigie/demo").symlink_to(folder)
         (home / "nodes").symlink_to(Path(OPS, "../nodes"))
         (home / "ops/packaging/example/reader.py").write_text(code, "utf-8")
-        ran = subprocess.run(["timeout", "120", "bash", "-ec", commands], input="Signé par le README.\n",
-                             cwd=home, env={"HOME": str(home), "PYTHONDONTWRITEBYTECODE": "1"},
-                             capture_output=True, encoding="utf-8", check=False)
-        self.assertIn("Report: Signed.", ran.stdout, ran.stderr)
+        example = Program(["env", "-i", f"HOME={home}", "PYTHONDONTWRITEBYTECODE=1", "timeout", "120", "bash",
+                           "-ec", commands], {}, home / "output")
+        self.addCleanup(example.kill)
+        example.exam = example.prints(r"Type `report ([\w-]+)`")[1]
+        example.signs("Signé par le README.")
+        example.process.terminate()
         wait_until("the report at its hospital", lambda: any(
             b"par le README." in report.read_bytes() for report in folder.glob("reports/*.hl7")), 120)
         self.assertEqual((folder / "reader.env").stat().st_mode & 0o777, 0o600)

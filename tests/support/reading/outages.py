@@ -15,7 +15,7 @@ def hold_exams(guard: Guard, **options: bool) -> Readings:
 
 def sign_and_go_on(readings: Readings) -> None:
     for _, example, _ in readings:
-        example.type(TEXT)
+        example.submits(TEXT)
     for user, example, order in readings:
         example.prints(r"Signed\.|stored at this centre")  # the latter during a long election
         user.goes_on(example, order, TEXT)
@@ -64,16 +64,14 @@ def stored_text_is_refused_after_the_return(guard: Guard) -> None:
     cut_off(guard)
     for user, example, order in readings:
         user.change_side(order)
-        example.type(LEFT)
+        example.submits(LEFT)
     for _, example, _ in readings:
         example.prints("stored at this centre.*phone the hospital")
     guard.heal()
     for user, example, order in readings:
-        example.shows(order, "right")
+        example.acknowledges(order, "right")
         expect.assertEqual([path.read_text("utf-8") for path in user.saved_texts("unsent")], [LEFT])
-        example.type(RIGHT)
-        example.prints("the request has changed: side")
-        example.shows(order, "right")
+        until("the later answer", lambda: "NOT SENT" in example.log.read_text("utf-8"))
         example.signs(RIGHT)
         user.goes_on(example, order, RIGHT, late=(LEFT,))
 
@@ -84,7 +82,7 @@ def centre_works_alone_and_returns(guard: Guard) -> None:
     wait_for_state(guard, guard.home, "open")
     local, held = {}, {}
     for user, example, _ in readings:
-        example.type(TEXT)
+        example.submits(TEXT)
         example.prints("stored at this centre.*phone the hospital")
         local[user] = user.order(guard.home)
         example.shows(local[user])

@@ -7,19 +7,35 @@ import vigie
 
 KINDS = {vigie.Changed: "changed", vigie.AwaitsReview: "awaits_review", vigie.TakenAway: "taken_away",
          vigie.Refused: "refused"}
+DONE = ("ok", "sent")
+NOTICE_KEYS = ("alert", "exam", "said", "report_text")
+
+
+def seconds(milliseconds: str) -> float | None:
+    return int(milliseconds) / 1000 if milliseconds else None
 
 
 class Probe:
     exam: vigie.Assignment
     change: vigie.Changed
+    notice: dict[str, str]
+    draft: vigie.Draft | None = None
+    confirmed: vigie.ReadBack | None = None
+    timeout: float | None = None
+    critical = ""
 
     def __init__(self, reader: vigie.Reader):
         self.reader = reader
 
     def call(self, command: str, text: str) -> str:
+        options = {"confirmed": self.confirmed, "timeout": self.timeout}
         commands = {
-            "next": lambda: self.next(int(text) / 1000 if text else None),
-            "event": lambda: next(one for one in iter(self.reader.next_event, None) if one["kind"] == text),
+            "next": lambda: self.take(self.reader.next_offer(seconds(text))),
+            "loop": lambda: self.take(self.reader.next_exam(seconds(text))),
+            "timeout": lambda: setattr(self, "timeout", seconds(text)),
+            "critical": lambda: setattr(self, "critical", text),
+            "event": lambda: self.event(text),
+            "said": lambda: "|".join(self.notice.get(key, "") for key in NOTICE_KEYS),
             "mode": lambda: self.reader.state.mode,
             "lease": lambda: "yes" if self.reader.lease_left else "no",
             "close": self.close,
@@ -28,13 +44,19 @@ class Probe:
             "decline": lambda: self.exam.decline("skill"),
             "release": lambda: self.exam.release(text),
             "preliminary": lambda: self.exam.send_preliminary(text),
-            "sign": lambda: self.exam.sign(text).status.replace("sent", "done"),
+            "sign": lambda: self.exam.sign(text, self.critical, **options).status,
+            "countersign": lambda: self.exam.countersign(self.draft, text, self.critical, **options).status,
+            "details": self.details,
+            "read_back": lambda: self.read_back(text),
             "check": lambda: self.exam.check(),
             "unsent": lambda: self.exam.unsent_text,
             "patient": lambda: self.exam.request.patient.given,
             "question": lambda: self.exam.request.question,
+            "ask_region": lambda: self.ask(purpose="region", region="abdomen_pelvis", question=text),
+            "ask_opinion": lambda: self.ask(purpose="opinion", question=text),
             "addendum": lambda: self.reader.send("revise_report", exam=self.exam.request.exam,
-                                                 kind="addendum", text=text),
+                                                 kind="addendum", text=text, critical=self.critical,
+                                                 timeout=self.timeout)["code"],
             "acknowledge": lambda: self.exam.acknowledge(self.change) or self.exam.request.side}
         try:
             result = commands[command]()
@@ -43,10 +65,26 @@ class Probe:
                 self.change = error
             print(error, file=sys.stderr)
             return KINDS.get(type(error), error.code)
-        return result if isinstance(result, str) else "done"
+        return result.replace("\n", "|") if isinstance(result, str) and result not in DONE else "done"
 
-    def next(self, timeout: float | None) -> str:
-        if not (exam := self.reader.next_offer(timeout)):
+    def event(self, kind: str) -> None:
+        self.notice = next(one for one in iter(self.reader.next_event, None) if one["kind"] == kind)
+
+    def ask(self, **fields: str) -> None:
+        self.reader.send("ask_read", exam=self.exam.request.exam, **fields)
+
+    def details(self) -> str:
+        details = self.exam.details(120)
+        self.draft = details.draft
+        return str(details)
+
+    def read_back(self, text: str) -> str:
+        self.confirmed = self.exam.read_back(text, self.critical, replaces=bool(self.draft),
+                                             timeout=self.timeout)
+        return "".join(f"{code}={question}|" for code, question in self.confirmed.questions.items())
+
+    def take(self, exam: vigie.Assignment | None) -> str:
+        if not exam:
             return "timeout"
         self.exam = exam
         return ("offer " if exam.is_offer else "held ") + exam.request.placer_order
@@ -65,7 +103,7 @@ def main() -> None:
         probe = Probe(reader)
         for line in sys.stdin:
             command, _, text = line.strip().partition(" ")
-            print(f"[{probe.call(command, text)}]", flush=True)
+            print(f"[{probe.call(command, text)}]\n", end="", flush=True)
 
 
 if __name__ == "__main__":

@@ -92,7 +92,7 @@ def forgotten_mode_is_restored(user: User) -> None:
 def ctrl_c_ends_blocked_calls(user: User) -> None:
     example, order = user.holding()
     with user.relay.gap("late"):
-        example.type(TEXT)
+        example.submits(TEXT)
         until("the text on disk", user.saved_texts)
         example.process.send_signal(signal.SIGINT)
         example.exits(0)

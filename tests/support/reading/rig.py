@@ -38,7 +38,7 @@ class Program:
     """An example or a probe, with its output so far."""
 
     def __init__(self, command: list[str], environment: dict[str, str], log: Path):
-        self.log, self.position = log, 0
+        self.log, self.position, self.exam = log, 0, ""
         with log.open("wb") as out:
             self.process = subprocess.Popen(["env", "--default-signal=INT", *command], stdin=subprocess.PIPE,
                                             stdout=out, stderr=out, bufsize=0, cwd=log.parent,
@@ -53,16 +53,26 @@ class Program:
             found = re.compile(pattern, re.S).search(self.log.read_text("utf-8", "replace"), self.position)
             expect.assertTrue(found or not has_ended, f"the program ended before {pattern!r}")
             return found
-        found = until(repr(pattern), find)
+        found = wait_until(repr(pattern), find, TIMEOUT, every=0.1)
         self.position = found.end()
         return found
 
-    def shows(self, order: str, side: str = "left") -> None:
-        shown = self.prints(r"(N\d+X\d+) [^\n]*, side (\w+).*?Report: ")
-        expect.assertEqual(shown.groups(), (order, side))
+    def shows(self, order: str, side: str = "left", word: str = "report") -> None:
+        shown = self.prints(r"(N\d+X\d+) [^\n]*, side (\w+).*?Type `(\w+) ([\w-]+)`")
+        expect.assertEqual(shown.groups()[:3], (order, side, word))
+        self.exam = shown[4]
+
+    def acknowledges(self, order: str, side: str) -> None:
+        self.shows(order, side, "seen")
+        self.type("seen " + self.exam)
+        self.shows(order, side)
+
+    def submits(self, text: str) -> None:
+        """For the exam that was shown last."""
+        self.type(f"report {self.exam}\n{text}\nend {self.exam}\nsign {self.exam}")
 
     def signs(self, text: str) -> None:
-        self.type(text)
+        self.submits(text)
         self.prints(r"Signed\.")
 
     def result(self) -> str:
@@ -181,7 +191,8 @@ class User:
                         + "".join(toml_table("centre", **centres[site]) for site in sites), "utf-8")
         return str(path)
 
-    def launch(self, is_probe: bool = False, only_home: bool = False, **environment: str) -> Program:
+    def launch(self, is_probe: bool = False, only_home: bool = False, arguments: tuple[str, ...] = (),
+               **environment: str) -> Program:
         guard, is_cpp = self.guard, self.language == "cpp"
         sites = (guard.home, *(() if only_home else guard.others))
         if not self.relay:
@@ -191,11 +202,12 @@ class User:
         command = [] if is_probe else shlex.split(os.environ.get("VIGIE_READER_" + self.language.upper(), ""))
         if is_cpp:
             command = command or [guard.program("vigie-reader-probe" if is_probe else "vigie-example-reader")]
-            return self.run([*command, self.client_file(self.relay.port, sites)], environment)
+            return self.run([*command, self.client_file(self.relay.port, sites), *arguments], environment)
         if not command:
             script = "tests/support/reading/probe.py" if is_probe else "ops/packaging/example/reader.py"
             command = [sys.executable, "-B", str(ROOT / script)]
             environment["PYTHONPATH"] = str(ROOT / "nodes/client/python")
+        command += arguments
         ports = [self.relay.port, *(guard.board_ports[site] for site in sites[1:2])]
         return self.run(command, {"VIGIE_BOARDS": ",".join(f"http://127.0.0.1:{port}" for port in ports),
                                   "VIGIE_TOKEN": guard.tokens[self.person]["token"], **environment})
@@ -293,7 +305,8 @@ class User:
         example.signs("Examen suivant.")
         self.has_one_report(further, "Examen suivant.")
         self.has_one_report(order, text, late)
-        expect.assertEqual(self.saved_texts() + self.saved_texts("unsent"), [])
+        until("the answers to all texts", lambda: not self.saved_texts())
+        expect.assertEqual(self.saved_texts("unsent"), [])
 
 
 def rpps(person: int) -> str:

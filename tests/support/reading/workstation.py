@@ -32,7 +32,7 @@ def gap_while_reading(user: User, kind: str, seconds: int) -> None:
 def signature_waits_for_longer_than_the_lease(user: User) -> None:
     example, order = user.holding()
     with user.relay.gap("late"):
-        example.type(TEXT)
+        example.submits(TEXT)
         user.wait_for(order, "READY")
     example.prints(r"Signed\.")
     user.goes_on(example, order, TEXT)
@@ -60,7 +60,7 @@ def client_is_killed_while_reading(user: User) -> None:
 def client_is_killed_after_signing_in_a_gap(user: User) -> None:
     example, order = user.holding()
     with user.relay.gap("closed"):
-        example.type(TEXT)
+        example.submits(TEXT)
         saved, = until("the text on disk", user.saved_texts)
         expect.assertEqual(saved.stat().st_mode & 0o077, 0)
         content = saved.read_bytes()
@@ -78,9 +78,9 @@ def side_changes_before_the_signature(user: User) -> None:
     example, order = user.holding()
     user.change_side(order)
     time.sleep(3)  # on a slow machine, this becomes the next scenario
-    example.type(LEFT)
+    example.submits(LEFT)
     example.prints("the request has changed: side")
-    example.shows(order, "right")
+    example.acknowledges(order, "right")
     example.signs(RIGHT)
     user.goes_on(example, order, RIGHT, late=None)
 
@@ -88,11 +88,11 @@ def side_changes_before_the_signature(user: User) -> None:
 def side_change_overtakes_the_signature(user: User) -> None:
     example, order = user.holding()
     with user.relay.gap("late"):
-        example.type(LEFT)
+        example.submits(LEFT)
         until("the signature to be on its way", user.saved_texts)
         user.change_side(order)
     example.prints("the request has changed: side")
-    example.shows(order, "right")
+    example.acknowledges(order, "right")
     example.signs(RIGHT)
     user.goes_on(example, order, RIGHT, late=(LEFT,))
     expect.assertNotIn(b"DEMANDE_MODIFIEE", user.received(order, "F")[0])
@@ -103,7 +103,7 @@ def exam_is_taken_away(user: User, colleague: User) -> None:
     user.guard.api(DUTY_HEAD).do("take_over", exam=user.exams[order], reason="trop long")
     other = colleague.start()
     other.shows(order)
-    example.type(LEFT)
+    example.submits(LEFT)
     example.prints("no longer yours.*late report")
     other.signs(TEXT)
     user.guard.api(DUTY_HEAD).do("set_away", reader=str(colleague.person), reason="repos")
@@ -115,10 +115,10 @@ def supervised_reader_signs_after_the_review(resident: User, colleague: User) ->
     for _ in range(2):
         order = resident.order()
         example.shows(order)
-        example.type(TEXT)
+        example.submits(TEXT)
         example.prints("stored as preliminary")
         until("the preliminary report", lambda: resident.received(order, "P"))
-        expect.assertNotIn("Report:", example.log.read_text("utf-8").rpartition("preliminary")[2])
+        expect.assertNotIn("Type `", example.log.read_text("utf-8").rpartition("preliminary")[2])
         colleague.reads_and_leaves(order, "Accord.")
         example.shows(order)
         example.signs(TEXT)
@@ -131,7 +131,11 @@ def reader_is_taken_off_duty(user: User) -> None:
     user.guard.api(DUTY_HEAD).do("set_away", reader=str(user.person), reason="repos")
     example.prints("off duty: the duty head")
     example.exits(1)
-    user.goes_on(user.start(), order, TEXT)
+    for _ in range(2):
+        restarted = user.launch()
+        restarted.prints("off duty: the duty head")
+        restarted.exits(1)
+    user.goes_on(user.start(arguments=("--back",)), order, TEXT)
 
 
 def second_login_prevails(user: User) -> None:

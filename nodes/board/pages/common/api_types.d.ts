@@ -186,11 +186,13 @@ export type ReadBack = {
   /** It differs from the text as typed. */
   altered: boolean;
   /** What the author should confirm. Ignore `critical_lost` if the new text stays critical. */
-  warnings: Array<"opposite_side" | "sides_differ" | "normal_conclusion" | "empty_conclusion" | "unfilled_field" | "unread_message" | "critical_lost" | "cancel_asked" | "colleague_answer" | "region_unread">;
+  warnings: Array<"opposite_side" | "sides_differ" | "normal_conclusion" | "empty_conclusion" | "unfilled_field" | "unread_message" | "critical_lost" | "cancel_asked" | "colleague_answer" | "region_unread" | "replaces_report">;
   /** Each warning in words. */
   questions?: { [key: string]: string };
   /** The critical finding of the text that a correction or a countersignature replaces. */
   critical?: string;
+  /** One more question, unless you know that the author has reloaded the images. */
+  images_changed?: string;
   /** Once the author has confirmed the questions, send it as `seen` in `sign` or `revise_report`. */
   seen?: number;
   /** Template fields that are left in the text, such as `[taille]`; the first 20. */
@@ -318,6 +320,14 @@ export type LoggedOut = {
 /** `lease_over`: the exam that you hold may now be given to another person. `ask`: send a heartbeat now. `locked`: the login is locked. `unlocked`: a complete `view` follows. */
 export type SocketSignal = {
   op: "lease_over" | "ask" | "locked" | "unlocked";
+};
+
+export type ReadingDetails = {
+  exam: Exam;
+  original?: Exam;
+  /** Both as plain text, with English labels. Show it, and do not parse it. */
+  summary: string;
+  request_warnings?: RequestWarnings;
 };
 
 /** Empty keys are left out. */
@@ -2022,237 +2032,6 @@ export type AuditRecord = {
   outcome_text: string;
 };
 
-/** How far a wait has escalated. Each stage includes the earlier ones. */
-export type WaitStage = "not_due" | "owner" | "duty_head" | "pager";
-
-export type FeedList = {
-  now: Timestamp;
-  /** At most 1,000, those in trouble first. Absent if a node of an earlier release answers. */
-  feeds?: Array<FeedRow>;
-  /** As in `incidents`. */
-  deliveries: Array<DeliveryIncident>;
-  request_warnings?: RequestWarnings;
-};
-
-/** The counts and times cover the exams that are still in the waiting room. */
-export type FeedRow = {
-  feed: string;
-  establishment: DirectoryName;
-  phone: string;
-  /** `failed`: the hospital refused a message. `no_centre`: none of its centres is in service. `late`: a message has waited longer than the rule `undelivered`. `idle`: there was nothing to send. */
-  state: "failed" | "no_centre" | "late" | "sending" | "delivered" | "idle";
-  /** The centres that deliver to it, home centre first. */
-  centres: Array<{
-    site: string;
-    in_service: boolean;
-  }>;
-  acked: number;
-  pending: number;
-  failed: number;
-  pending_since: Timestamp;
-  last_delivered_at: Timestamp;
-  /** The hospital's last request, by HL7 or at a board. */
-  last_order_at: Timestamp;
-};
-
-export type DeliveryIncident = {
-  exam: ExamNumber;
-  establishment: DirectoryName;
-  urgency?: Urgency;
-  /** The feed's name. */
-  recipient: string;
-  /** 0 unless `kind` is `report`. */
-  version: number;
-  /** The delivering centre. */
-  owner: string;
-  state: "pending" | "acked" | "failed";
-  since: Timestamp;
-  /** The hospital's answer; only its code if you may not see the patient. */
-  detail: string;
-  preliminary?: boolean;
-  /** An older node omits it. */
-  kind?: "report" | "ending" | "preliminary" | "protocol" | "not_cancelled" | "chart_withdrawal";
-  /** It has `failed`, and is still being sent. */
-  retrying?: boolean;
-  /** The patient number that it went under; only in an exam. */
-  patient_id?: string;
-  reason?: "no_acknowledgement" | "centre_out_of_service" | "failed";
-  /** The hospital's. */
-  phone?: string;
-};
-
-export type CapacityStudy = {
-  /** The end of the history. */
-  at: string;
-  zone: string;
-  tolerance_percent: number;
-  /** The parameters of the same names; 0 or empty if absent. */
-  scenario: {
-    /** Applies last. */
-    growth: number;
-    join: number;
-    /** A hospital's name: another one with its load joins. */
-    join_like: string;
-    /** A centre's name. */
-    close: string;
-  };
-  history: CapacityHistory;
-  plan?: CapacityPlan;
-};
-
-export type CapacityHistory = {
-  /** A study has no `plan` if it is insufficient, and a rough one if it is limited. */
-  quality: "insufficient" | "limited" | "good";
-  /** False while the node builds its search index: exams are missing. */
-  complete: boolean;
-  days: number;
-  exams: number;
-  /** P0 to P3. */
-  exams_by_urgency: Array<number>;
-  /** Signed exams whose reading time is known. */
-  readings: number;
-  /** For the next better `quality`, like `readings_wanted`. */
-  days_wanted: number;
-  readings_wanted: number;
-  /** The measured mean, from first image to signature. */
-  turnaround_minutes: number;
-  /** Reading times, from the offer to the signature. */
-  modalities: Array<{
-    modality: string;
-    readings: number;
-    /** The simulation uses the times of all modalities instead. */
-    too_few: boolean;
-    mean_minutes: number;
-    p10_minutes: number;
-    median_minutes: number;
-    p90_minutes: number;
-  }>;
-};
-
-export type CapacityPlan = {
-  /** The first simulated day. */
-  from: string;
-  /** The last one; its night is included. */
-  to: string;
-  /** `history`: these days have no roster, so the usual number of readers works. */
-  staffing: "roster" | "history";
-  /** The roster's last night, if that is after `to`. */
-  roster_continues_to: string | null;
-  /** How many times the days were simulated. */
-  runs: number;
-  exams_per_day: number;
-  /** The sum of `readers` in `hours`. */
-  reader_hours_per_week: number;
-  readers_peak: number;
-  /** Of the centres that are open. */
-  posts: number;
-  /** False if even `hours` missed the tolerance in the simulation. */
-  targets_met: boolean;
-  service: CapacityService;
-  urgencies: Array<{
-    urgency: Urgency;
-    /** The default target. An agreement may set its own. */
-    target_minutes: number;
-    service: CapacityService;
-  }>;
-  nights: Array<CapacityNight>;
-  /** The 168 local hours of the week, from Monday 00:00. */
-  hours: Array<CapacityHour>;
-  /** With the readers of `hours`, which meet the tolerance only over the whole week. */
-  missed_hours: Array<{
-    /** Local, in which the exams become ready. */
-    hour: number;
-    urgency: Urgency;
-    /** Late for lack of a reader. */
-    delayed_percent: number;
-  }>;
-};
-
-/** What a set of exams can expect. Times and percentages are 0 if there are no exams. */
-export type CapacityService = {
-  exams: CapacityRange;
-  /** Still waiting when the simulation ended. */
-  unread: CapacityRange;
-  /** The mean wait for a reader. */
-  wait_minutes: CapacityRange;
-  /** The mean from first image to signature. */
-  turnaround_minutes: CapacityRange;
-  on_time_percent: CapacityRange;
-  /** Late for lack of a reader: signed after the target, having waited more than a minute. */
-  delayed_percent: CapacityRange;
-  /** Would be on time if no exam waited. */
-  reachable_percent: number;
-};
-
-/** The mean of the simulated outcomes, and the interval that holds 8 in 10 of them. */
-export type CapacityRange = {
-  low: number;
-  mean: number;
-  high: number;
-};
-
-export type CapacityNight = {
-  /** Of its evening. */
-  date: string;
-  /** `no_roster`: no simulated night has a shift, so the figures are those of the usual readers. */
-  verdict: "sufficient" | "borderline" | "understaffed" | "no_roster";
-  readers_min: number;
-  readers_max: number;
-  /** Against the readers needed in each hour. */
-  missing_reader_hours: number;
-  /** The local hour that lacks most readers. */
-  shortest_hour: number | null;
-  /** `p0` to `p3`; null if each has too few exams. */
-  worst_urgency: string | null;
-  /** `delayed_percent` of that urgency. */
-  worst_delayed_percent: CapacityRange;
-  service: CapacityService;
-};
-
-export type CapacityHour = {
-  /** 1 is Monday. */
-  weekday: number;
-  hour: number;
-  /** Exams that become ready. */
-  arrivals: number;
-  /** Needed for all urgencies, if each may read every exam. */
-  readers: number;
-  /** Needed at the lower bound of the arrivals' 80 % interval. */
-  low: number;
-  high: number;
-  /** Needed for the target of P0 alone, then of P1, P2 and P3. Null if the history has no such exam. */
-  by_urgency: Array<number | null>;
-  /** The mean in the simulated days; null if none has this hour. */
-  staffed: number | null;
-};
-
-export type CapacityForecast = {
-  at: string;
-  history: CapacityHistory;
-  /** Who read or are free now. */
-  readers: number;
-  waiting: number;
-  /** Exams beyond the 500 most urgent. They count only as waiting. */
-  omitted: number;
-  /** Until the extra reader begins. */
-  call_in_minutes: number;
-  /** Absent with fewer than 30 readings in the history. */
-  next_hour?: {
-    arrivals: CapacityRange;
-    as_staffed: CapacityOutcome;
-    with_extra_reader: CapacityOutcome;
-  };
-  request_warnings?: RequestWarnings;
-};
-
-/** Of the exams that wait now or arrive within the hour, at its end. */
-export type CapacityOutcome = {
-  waiting: CapacityRange;
-  /** Late for lack of a reader, or certain to be. */
-  delayed: CapacityRange;
-  longest_wait_minutes: CapacityRange;
-};
-
 export type Exam = {
   exam: ExamNumber;
   /** As in events and commands. */
@@ -2487,6 +2266,9 @@ export type Wait = {
   deferral_reason?: string;
   alert?: Alert;
 };
+
+/** How far a wait has escalated. Each stage includes the earlier ones. */
+export type WaitStage = "not_due" | "owner" | "duty_head" | "pager";
 
 export type Instruction = {
   kind: Subject;
@@ -2926,6 +2708,234 @@ export type RegionText = {
   at: Timestamp;
   text: string;
   critical: string;
+};
+
+export type FeedList = {
+  now: Timestamp;
+  /** At most 1,000, those in trouble first. Absent if a node of an earlier release answers. */
+  feeds?: Array<FeedRow>;
+  /** As in `incidents`. */
+  deliveries: Array<DeliveryIncident>;
+  request_warnings?: RequestWarnings;
+};
+
+/** The counts and times cover the exams that are still in the waiting room. */
+export type FeedRow = {
+  feed: string;
+  establishment: DirectoryName;
+  phone: string;
+  /** `failed`: the hospital refused a message. `no_centre`: none of its centres is in service. `late`: a message has waited longer than the rule `undelivered`. `idle`: there was nothing to send. */
+  state: "failed" | "no_centre" | "late" | "sending" | "delivered" | "idle";
+  /** The centres that deliver to it, home centre first. */
+  centres: Array<{
+    site: string;
+    in_service: boolean;
+  }>;
+  acked: number;
+  pending: number;
+  failed: number;
+  pending_since: Timestamp;
+  last_delivered_at: Timestamp;
+  /** The hospital's last request, by HL7 or at a board. */
+  last_order_at: Timestamp;
+};
+
+export type DeliveryIncident = {
+  exam: ExamNumber;
+  establishment: DirectoryName;
+  urgency?: Urgency;
+  /** The feed's name. */
+  recipient: string;
+  /** 0 unless `kind` is `report`. */
+  version: number;
+  /** The delivering centre. */
+  owner: string;
+  state: "pending" | "acked" | "failed";
+  since: Timestamp;
+  /** The hospital's answer; only its code if you may not see the patient. */
+  detail: string;
+  preliminary?: boolean;
+  /** An older node omits it. */
+  kind?: "report" | "ending" | "preliminary" | "protocol" | "not_cancelled" | "chart_withdrawal";
+  /** It has `failed`, and is still being sent. */
+  retrying?: boolean;
+  /** The patient number that it went under; only in an exam. */
+  patient_id?: string;
+  reason?: "no_acknowledgement" | "centre_out_of_service" | "failed";
+  /** The hospital's. */
+  phone?: string;
+};
+
+export type CapacityStudy = {
+  /** The end of the history. */
+  at: string;
+  zone: string;
+  tolerance_percent: number;
+  /** The parameters of the same names; 0 or empty if absent. */
+  scenario: {
+    /** Applies last. */
+    growth: number;
+    join: number;
+    /** A hospital's name: another one with its load joins. */
+    join_like: string;
+    /** A centre's name. */
+    close: string;
+  };
+  history: CapacityHistory;
+  plan?: CapacityPlan;
+};
+
+export type CapacityHistory = {
+  /** A study has no `plan` if it is insufficient, and a rough one if it is limited. */
+  quality: "insufficient" | "limited" | "good";
+  /** False while the node builds its search index: exams are missing. */
+  complete: boolean;
+  days: number;
+  exams: number;
+  /** P0 to P3. */
+  exams_by_urgency: Array<number>;
+  /** Signed exams whose reading time is known. */
+  readings: number;
+  /** For the next better `quality`, like `readings_wanted`. */
+  days_wanted: number;
+  readings_wanted: number;
+  /** The measured mean, from first image to signature. */
+  turnaround_minutes: number;
+  /** Reading times, from the offer to the signature. */
+  modalities: Array<{
+    modality: string;
+    readings: number;
+    /** The simulation uses the times of all modalities instead. */
+    too_few: boolean;
+    mean_minutes: number;
+    p10_minutes: number;
+    median_minutes: number;
+    p90_minutes: number;
+  }>;
+};
+
+export type CapacityPlan = {
+  /** The first simulated day. */
+  from: string;
+  /** The last one; its night is included. */
+  to: string;
+  /** `history`: these days have no roster, so the usual number of readers works. */
+  staffing: "roster" | "history";
+  /** The roster's last night, if that is after `to`. */
+  roster_continues_to: string | null;
+  /** How many times the days were simulated. */
+  runs: number;
+  exams_per_day: number;
+  /** The sum of `readers` in `hours`. */
+  reader_hours_per_week: number;
+  readers_peak: number;
+  /** Of the centres that are open. */
+  posts: number;
+  /** False if even `hours` missed the tolerance in the simulation. */
+  targets_met: boolean;
+  service: CapacityService;
+  urgencies: Array<{
+    urgency: Urgency;
+    /** The default target. An agreement may set its own. */
+    target_minutes: number;
+    service: CapacityService;
+  }>;
+  nights: Array<CapacityNight>;
+  /** The 168 local hours of the week, from Monday 00:00. */
+  hours: Array<CapacityHour>;
+  /** With the readers of `hours`, which meet the tolerance only over the whole week. */
+  missed_hours: Array<{
+    /** Local, in which the exams become ready. */
+    hour: number;
+    urgency: Urgency;
+    /** Late for lack of a reader. */
+    delayed_percent: number;
+  }>;
+};
+
+/** What a set of exams can expect. Times and percentages are 0 if there are no exams. */
+export type CapacityService = {
+  exams: CapacityRange;
+  /** Still waiting when the simulation ended. */
+  unread: CapacityRange;
+  /** The mean wait for a reader. */
+  wait_minutes: CapacityRange;
+  /** The mean from first image to signature. */
+  turnaround_minutes: CapacityRange;
+  on_time_percent: CapacityRange;
+  /** Late for lack of a reader: signed after the target, having waited more than a minute. */
+  delayed_percent: CapacityRange;
+  /** Would be on time if no exam waited. */
+  reachable_percent: number;
+};
+
+/** The mean of the simulated outcomes, and the interval that holds 8 in 10 of them. */
+export type CapacityRange = {
+  low: number;
+  mean: number;
+  high: number;
+};
+
+export type CapacityNight = {
+  /** Of its evening. */
+  date: string;
+  /** `no_roster`: no simulated night has a shift, so the figures are those of the usual readers. */
+  verdict: "sufficient" | "borderline" | "understaffed" | "no_roster";
+  readers_min: number;
+  readers_max: number;
+  /** Against the readers needed in each hour. */
+  missing_reader_hours: number;
+  /** The local hour that lacks most readers. */
+  shortest_hour: number | null;
+  /** `p0` to `p3`; null if each has too few exams. */
+  worst_urgency: string | null;
+  /** `delayed_percent` of that urgency. */
+  worst_delayed_percent: CapacityRange;
+  service: CapacityService;
+};
+
+export type CapacityHour = {
+  /** 1 is Monday. */
+  weekday: number;
+  hour: number;
+  /** Exams that become ready. */
+  arrivals: number;
+  /** Needed for all urgencies, if each may read every exam. */
+  readers: number;
+  /** Needed at the lower bound of the arrivals' 80 % interval. */
+  low: number;
+  high: number;
+  /** Needed for the target of P0 alone, then of P1, P2 and P3. Null if the history has no such exam. */
+  by_urgency: Array<number | null>;
+  /** The mean in the simulated days; null if none has this hour. */
+  staffed: number | null;
+};
+
+export type CapacityForecast = {
+  at: string;
+  history: CapacityHistory;
+  /** Who read or are free now. */
+  readers: number;
+  waiting: number;
+  /** Exams beyond the 500 most urgent. They count only as waiting. */
+  omitted: number;
+  /** Until the extra reader begins. */
+  call_in_minutes: number;
+  /** Absent with fewer than 30 readings in the history. */
+  next_hour?: {
+    arrivals: CapacityRange;
+    as_staffed: CapacityOutcome;
+    with_extra_reader: CapacityOutcome;
+  };
+  request_warnings?: RequestWarnings;
+};
+
+/** Of the exams that wait now or arrive within the hour, at its end. */
+export type CapacityOutcome = {
+  waiting: CapacityRange;
+  /** Late for lack of a reader, or certain to be. */
+  delayed: CapacityRange;
+  longest_wait_minutes: CapacityRange;
 };
 
 export type ExamList = {

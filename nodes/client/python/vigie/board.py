@@ -29,7 +29,7 @@ class Board:
         self.url, self._address, self._api = url, parts.netloc, parts.path.rstrip("/") + "/api/v1/"
         self._tls = ssl.create_default_context(cafile=ca_file) if parts.scheme == "https" else None
         self._headers = {"Authorization": "Bearer " + token, "Accept-Language": "en"}
-        self._calls: set[socket.socket] = set()
+        self._calls: dict[socket.socket, str] = {}  # with their paths
 
     def _connect(self, seconds: float) -> http.client.HTTPConnection:
         timeout = min(seconds, CONNECT_SECONDS)
@@ -43,22 +43,22 @@ class Board:
              seconds: float = REPLY_SECONDS) -> tuple[int, Json]:
         """Returns the status and the reply, which is empty if it is not a JSON object."""
         with contextlib.closing(self._connect(seconds)) as connection:
-            self._calls.add(stream := connection.sock)
+            self._calls[stream := connection.sock] = path
             try:
                 data = None if body is None else json.dumps(body, ensure_ascii=False).encode(errors="replace")
                 connection.request(method, self._api + path, data, self._headers)
                 response = connection.getresponse()
                 data = response.read()
             finally:
-                self._calls.discard(stream)
+                del self._calls[stream]
         return response.status, json.loads(data.decode(errors="replace")) if data.startswith(b"{") else {}
 
     def abort_calls(self) -> bool:
-        """Returns whether there were any."""
+        """Returns whether any was a command."""
         for stream in (calls := self._calls.copy()):
             with contextlib.suppress(OSError):
                 socket.socket.shutdown(stream, socket.SHUT_RDWR)  # SSLSocket's own would turn TLS off first
-        return bool(calls)
+        return any(path.startswith("commands/") for path in calls.values())
 
     def identify(self) -> tuple[Json, Json]:
         """Returns the token's owner and their state. Raises Refused if a setting is wrong."""

@@ -20,7 +20,8 @@ class Changed(Error):
 
 
 class AwaitsReview(Error):
-    """The text is preliminary until a colleague has read the exam. wait_for_review(), then sign again."""
+    """The text went out as preliminary, and waits for a colleague. Go on with the loop over the Reader,
+    which brings the exam back if it must be signed again."""
 
 
 class TakenAway(Error):
@@ -36,7 +37,7 @@ class Refused(Error):
 
 
 class Unreachable(Error):
-    """No board answered the login, or the answer to Reader.send() was lost."""
+    """No board answered the login or details(), or the answer to Reader.send() was lost."""
 
 
 class Closed(Error):

@@ -7,6 +7,7 @@ import threading
 import time
 from collections import deque
 from collections.abc import Callable
+from urllib.parse import quote
 
 import websocket
 
@@ -40,6 +41,7 @@ class Link:
         self.end: Error | None = None
         self.has_service = False
         self.holds_until = 0.0
+        self.on_message: Callable[[Json], None] = lambda message: None
         self._boards = deque(boards)  # the first is in use, or is tried next
         self._query: Json = {"role": "reader", "state": "true", "client": secrets.token_hex(8),
                              **({"post": post} if post else {})}
@@ -49,6 +51,10 @@ class Link:
         self._left: dict[Board, float] = {}  # when a board was left with a request or a login unanswered
         self._exams: deque[str] = deque(maxlen=100)  # that this client was shown
         self._thread = threading.Thread(target=self._run, name="vigie-link", daemon=True)
+
+    @property
+    def board(self) -> Board:
+        return self._boards[0]
 
     @property
     def card(self) -> Json:
@@ -67,9 +73,10 @@ class Link:
 
     def close(self) -> None:
         was_open = self._socket and not self.end
-        self._finish(Closed("the reader is closed", "stopping"))
+        self.finish(Closed("the reader is closed", "stopping"))
         if was_open:
             self._thread.join(3)
+        if was_open and self.state.get("off_duty") != "set_away":  # it would undo the duty head's decision
             with contextlib.suppress(*NETWORK_ERRORS):
                 self._boards[0].call("DELETE", "reader", seconds=3)
 
@@ -100,7 +107,24 @@ class Link:
             if not may_repeat and code != "busy":
                 raise Unreachable(f"no answer to {name}: check its effect before repeating it", "on_its_way")
 
-    def _finish(self, error: Error) -> None:
+    def query(self, exam: str, route: str, body: Json | None, timeout: float | None) -> Json:
+        """Returns the reply or the refusal of one of an exam's routes. Raises Unreachable."""
+        path, start = "exams/" + quote(exam, safe="") + route, now()
+
+        def seconds_left() -> float:
+            return COMMAND_SECONDS if timeout is None else min(COMMAND_SECONDS, start + timeout - now())
+        while seconds_left() > 0:
+            if not self.wait(lambda: self._socket, seconds_left()):
+                continue
+            with contextlib.suppress(*NETWORK_ERRORS):
+                method = "POST" if body else "GET"
+                status, reply = self.board.call(method, path, body, max(seconds_left(), 0.1))
+                if status <= 500 and status not in (401, 429):
+                    return reply or {"code": f"HTTP {status}"}
+            self.wait(lambda: False, min(1, seconds_left()))
+        raise Unreachable("no centre answers", "unreachable")
+
+    def finish(self, error: Error) -> None:
         with self.changed:
             self.end = self.end or error
             self.changed.notify_all()
@@ -117,16 +141,16 @@ class Link:
                 refused_since = (refused_since or now()) if {"bad_token", "unauthorised"} & set(codes) else 0
                 is_revoked = refused_since and now() - refused_since > BAD_TOKEN_SECONDS
                 if is_revoked or (not self.state and len(codes) == len(self._boards)):
-                    self._finish(Refused(self._trouble(), codes[0]))
+                    self.finish(Refused(self._trouble(), codes[0]))
                 time.sleep(0 if self.end else 1 / len(self._boards))
         finally:
-            self._finish(Closed("the connection's thread has failed", "stopping"))
+            self.finish(Closed("the connection's thread has failed", "stopping"))
 
     def _try_board(self, board: Board) -> None:
         try:
             self.me, state = board.identify()
             if self._is_reading_elsewhere(state) and board.has_service():  # otherwise, `state` is outdated
-                self._finish(Closed(SUPERSEDED, "superseded"))
+                self.finish(Closed(SUPERSEDED, "superseded"))
             if not self.end:
                 better = self._serve(board)
                 self._boards.rotate(-self._boards.index(better))
@@ -199,6 +223,7 @@ class Link:
             self.events.extend(message["events"] if op == "events" else ())
         elif op == "lost":
             self._lose(message["code"], message.get("text", ""))
+        self.on_message(message)
         service = self._latest.get("majority", {})
         is_shared = service.get("has_leader") and self._latest.get("centre", {}).get("up", True)
         is_local = service.get("local", {}).get("is_active") and not service.get("is_silent")
@@ -208,10 +233,10 @@ class Link:
         """A board that was just left can still log in, on a delayed request. That is undone, but only once,
         so that a person who logs in elsewhere prevails."""
         if code != "superseded":
-            return self._finish(Refused(f"the login was refused ({code}): {text}", code))
+            return self.finish(Refused(f"the login was refused ({code}): {text}", code))
         left, self._left = self._left, {}
         if not any(now() - at < LATE_LOGIN_SECONDS for one, at in left.items() if one is not self._boards[0]):
-            return self._finish(Closed(SUPERSEDED, code))
+            return self.finish(Closed(SUPERSEDED, code))
         self._boards.rotate()  # so that the same board is tried next
         self._socket = None
         raise ConnectionError(SUPERSEDED)

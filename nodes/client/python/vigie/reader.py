@@ -2,11 +2,12 @@
 import contextlib
 import os
 import threading
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from .assignment import Assignment
 from .board import Board
+from .details import Details, ReadBack, fetch_details, fetch_read_back
 from .errors import Closed, OffDuty, Refused
 from .link import Link, assignment_of, is_offered, now
 from .outbox import Outbox, message_of
@@ -33,8 +34,9 @@ class Reader:
         boards: URLs, as a list or separated by commas, with the reader's own centre first.
         token: from `vigie token create PERSON --role reader --until DATE`; valid at every board.
         post: needed where the centre names its posts.
+        mode: at the start. A reader whom the duty head has marked away stays so until set_mode().
         ca_file: the PEM file of a private CA, to trust instead of the system's.
-        state_folder: has each signed text until a centre has it; by default $XDG_STATE_HOME/vigie."""
+        state_folder: has each signed text until the room answers; by default $XDG_STATE_HOME/vigie."""
         urls = dict.fromkeys(map(str.strip, boards.split(",") if isinstance(boards, str) else boards))
         self._link = Link([Board(url, token.strip(), ca_file) for url in urls or [""]], post)
         self._current: Assignment | None = None
@@ -42,9 +44,11 @@ class Reader:
         try:
             self._link.open(open_timeout)
             self._outbox = Outbox(self._link, SignedTexts(state_folder, self._link.me))
-            for name, fields in self._outbox.texts.unanswered():
-                self._outbox.send(name, fields)
-            if self.state.mode != mode or self._off_duty() or self._link.state.get("accept") == "automatic":
+            threading.Thread(target=self._outbox.drain, name="vigie-outbox", daemon=True).start()
+            self._outbox.wait_for_earlier_texts(open_timeout)
+            is_automatic = self._link.state.get("accept") == "automatic"
+            must_set_mode = self.state.mode != mode or self._off_duty() or is_automatic
+            if must_set_mode and self._off_duty() != "set_away":
                 self.set_mode(mode)
         except BaseException:
             self.close()
@@ -52,6 +56,7 @@ class Reader:
         self._offer: Json = {}  # that the caller has not fetched
         self._offered_at = now()
         threading.Thread(target=self._run, name="vigie-reader", daemon=True).start()
+        threading.Thread(target=self._outbox.notices.watch_key, name="vigie-key", daemon=True).start()
 
     def __enter__(self) -> "Reader":
         return self
@@ -60,7 +65,7 @@ class Reader:
         self.close()
 
     def __iter__(self) -> Iterator[Assignment]:
-        while exam := self.next_offer():
+        while exam := self.next_exam():
             yield exam
 
     def close(self) -> None:
@@ -79,28 +84,29 @@ class Reader:
     def next_offer(self, timeout: float | None = None) -> Assignment | None:
         """The exam that the reader holds; otherwise waits for an offer, or returns None. Raises OffDuty.
 
+        The same exam is returned at most once a second, or after the timeout.
         An offer that is not fetched within 5 s goes to a colleague, and pauses the reader until this call."""
-        link, outbox = self._link, self._outbox
-        with link.changed:
-            if self._is_paused and not self._off_duty():
-                outbox.post("set_reader", {"mode": "free"})
-            self._is_paused = False
-            if self._current and not self._current._follow():
-                self._current = None
-            if not link.wait(lambda: self._unsigned_card() or self._off_duty(), timeout):
-                return None
-            if not self._unsigned_card():
-                why = self._off_duty()
-                raise OffDuty(f"off duty: {OFF_DUTY.get(why, why)}", "not_eligible", why)
-            if not self._current or not self._current._follow():
-                self._current = Assignment(outbox, link.card)
-            return self._current
+        return self._next(timeout, repeats=True)
+
+    def next_exam(self, timeout: float | None = None) -> Assignment | None:
+        """One turn of the loop over the Reader: as next_offer(), but an exam comes again only if its request
+        has changed, a step has failed, or the calling thread has made a step and left it open."""
+        return self._next(timeout, repeats=False)
 
     def next_event(self, timeout: float | None = None) -> Json | None:
-        """The oldest unread of the last 1,000 events, as in the API, or None. Ring if it has `alert`."""
-        with self._link.changed:
-            has_event = self._link.wait(lambda: self._link.events, timeout)
-            return self._link.events.popleft() if has_event else None
+        """The oldest unread of the last 1,000 events, as in the API, or None. Show `said` if it has `alert`.
+
+        The library's own come first: TextQueued, TextStored, TextSent, TextRefused and KeyExpiring."""
+        return self._outbox.notices.take(timeout)
+
+    def details(self, exam: str, timeout: float | None = 10) -> Details:
+        """As in Assignment, also for an exam that the reader has signed."""
+        return fetch_details(self._link, exam, timeout)
+
+    def read_back(self, exam: str, text: str, critical: str = "", *, replaces: bool = False,
+                  templates: Sequence[str] = (), timeout: float | None = 5) -> ReadBack:
+        """As in Assignment, for an addendum or a correction."""
+        return fetch_read_back(self._link, exam, text, critical, replaces, templates, timeout)
 
     def set_mode(self, mode: Mode) -> None:
         with self._link.changed:
@@ -112,13 +118,14 @@ class Reader:
         # The state may follow the answer, or the room may have changed the mode again.
         self._link.wait(lambda: self.state.mode == mode and not self._off_duty(), 10)
 
-    def send(self, command: str, **fields: Any) -> Json:
+    def send(self, command: str, *, timeout: float | None = None, **fields: Any) -> Json:
         """Any other command of the API, such as "suspend" or "revise_report". Returns the reply, whose `code`
-        is "ok", or "kept" for a stored text. Raises Refused.
+        is "ok", or "kept" for a stored text. Raises Refused. The timeout applies only to a text, whose `code`
+        is then "queued", as in Receipt.
 
         Only a report is sent again if its answer is lost. Other commands then raise Unreachable."""
-        reply = self._outbox.send(command, fields, may_repeat=False)
-        if reply["code"] not in ("ok", "kept"):
+        reply = self._outbox.send(command, fields, may_repeat=False, timeout=timeout)
+        if reply["code"] not in ("ok", "kept", "queued"):
             raise Refused(*message_of(reply))
         return reply
 
@@ -126,9 +133,28 @@ class Reader:
         why: str = self._link.state.get("off_duty", "none")
         return "" if why == "none" else why
 
-    def _unsigned_card(self) -> Json:
-        card = self._outbox.open_card
-        return {} if card.get("exam") in self._outbox.stored else card
+    def _next(self, timeout: float | None, repeats: bool) -> Assignment | None:
+        link, outbox = self._link, self._outbox
+
+        def is_ready() -> bool:
+            if not outbox.open_card:
+                return bool(self._off_duty())
+            return not self._current or not self._current._follow() or self._current._is_due(repeats)
+        with link.changed:
+            if self._is_paused and not self._off_duty():
+                outbox.post("set_reader", {"mode": "free"})
+            self._is_paused = False
+            if self._current and not self._current._follow():
+                self._current = None
+            if not link.wait(is_ready, timeout) and not (repeats and outbox.open_card):
+                return None
+            if not outbox.open_card:
+                why = self._off_duty()
+                raise OffDuty(f"off duty: {OFF_DUTY.get(why, why)}", "not_eligible", why)
+            if not self._current or not self._current._follow():
+                self._current = Assignment(outbox, link.card)
+            self._current._hand_over()
+            return self._current
 
     def _run(self) -> None:
         posted = self._outbox.posted
@@ -138,7 +164,6 @@ class Reader:
                     self._link.command(*posted[0])
                     posted.popleft()
                 else:
-                    self._outbox.resend_stored()
                     with self._link.changed:
                         self._pause_if_unattended()
                         self._restore_mode()
@@ -147,7 +172,7 @@ class Reader:
 
     def _pause_if_unattended(self) -> None:
         """An offer that the caller does not fetch would delay its patient, and then count as missed."""
-        card = {} if self._current and self._current._follow() else self._unsigned_card()
+        card = {} if self._current and self._current._follow() else self._outbox.open_card
         if not is_offered(card) or assignment_of(card) != self._offer:
             self._offer, self._offered_at = assignment_of(card), now()
         elif now() - self._offered_at >= UNATTENDED_OFFER_SECONDS:

@@ -1,7 +1,8 @@
 """A reader's texts that no centre has accepted, in a folder of the workstation.
 
-    REPORT.signed   the command as JSON, from before it is sent until it is answered
+    REPORT.signed   the command as JSON, from before it is sent until the room answers
     EXAM.unsent     the plain text, after a refusal and until another text is accepted
+    REPORT.notice   the event about a refusal, as JSON, until the caller has fetched it
 """
 import json
 import os
@@ -39,6 +40,21 @@ class SignedTexts:
     def unsent(self, exam: str) -> str:
         path = self._path(exam, ".unsent")
         return path.read_bytes().decode(errors="replace") if path.exists() else ""
+
+    def remove_unsent(self, exam: str) -> None:
+        self._set(self._path(exam, ".unsent"), None)
+
+    def notices(self) -> list[Json]:
+        events = []
+        for path in self._folder.glob("*.notice"):
+            try:
+                events.append(json.loads(path.read_bytes()))
+            except (OSError, ValueError):
+                log.warning("notice_unreadable file=%s", path)
+        return events
+
+    def set_notice(self, report: str, event: Json | None) -> None:
+        self._set(self._path(report, ".notice"), json.dumps(event) if event else None)
 
     def on_signed(self, name: str, fields: Json) -> None:
         self._set(self._path(fields["report"], ".signed"), json.dumps({"name": name, "fields": fields}))

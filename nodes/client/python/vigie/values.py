@@ -66,12 +66,14 @@ class Receipt:
     """What became of a text. Show str() to the radiologist: unless "sent", they must phone the hospital.
 
     "stored": a centre without a quorum has it on disk, and forwards it later.
-    "preliminary": a centre that works alone sent it as preliminary; it becomes final on the return."""
-    status: Literal["sent", "stored", "preliminary"]
+    "preliminary": a centre that works alone sent it as preliminary; it becomes final on the return.
+    "queued": the timeout has passed, and it is only on this workstation. The library goes on sending it, and
+    an event gives the answer."""
+    status: Literal["sent", "stored", "preliminary", "queued"]
     message: str
 
     def __str__(self) -> str:
-        return self.message if self.status == "stored" else f"Signed. {self.message}".strip()
+        return self.message if self.status in ("stored", "queued") else f"Signed. {self.message}".strip()
 
 
 @dataclass(frozen=True)
@@ -84,6 +86,7 @@ class State:
     request: Request | None  #: offered or held
     awaits_review: bool
     set_aside: str  #: the exam that waits while the reader has a P0
+    is_submitted: bool = False  #: `request` is signed and waits for a colleague; the reader is free
 
 
 def request_of(card: Json) -> Request:
@@ -105,4 +108,5 @@ def state_of(state: Json, has_service: bool) -> State:
     return State(state.get("site", ""), state.get("mode", "off"), state.get("off_duty", "none"),
                  has_service and state.get("is_in_contact", False),
                  request_of(state["card"]) if state.get("card") else None,
-                 state.get("awaits_review", False), state.get("set_aside", ""))
+                 state.get("awaits_review", False), state.get("set_aside", ""),
+                 state.get("is_submitted", False))
