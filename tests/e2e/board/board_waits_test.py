@@ -1,8 +1,4 @@
-"""Waits, instructions and critical results on each role's screen, in Chromium.
-
-VIGIE_PICTURES=DIR saves a picture of each step there.
-"""
-import os
+"""Waits, instructions and critical results on each role's screen, in Chromium."""
 import shlex
 
 import pytest
@@ -12,6 +8,7 @@ from federation.board import Board, BoardServer
 from federation.browser import Browser
 from hospitals import messages
 from support.board.login_rig import PASSWORD
+from support.board.page import Page
 from support.clock import Clock
 from support.nodes import Nodes
 from support.ris import Ris
@@ -22,46 +19,6 @@ pytestmark = [pytest.mark.represented_by("e2e/board_screens"),
 
 PHONE, CTRL_ENTER = "04 92 11 22 33", "\ue009\ue007"
 TASKS, DECISIONS, CRITICAL = "[data-region=tasks]", ".duty-decisions", "[data-region=critical-line]"
-COUNT_TONES = """window.tones = 0;
-    const start = OscillatorNode.prototype.start;
-    OscillatorNode.prototype.start = function (at) { window.tones++; start.call(this, at); };"""
-
-
-class Page:
-    """One browser, in which one person works at a time."""
-
-    def __init__(self, browser: Browser, board: BoardServer):
-        self.browser, self.board, self.type = browser, board, browser.type
-        browser.resize(1366, 768)
-
-    def become(self, person: int) -> None:
-        self.browser.open(self.board.link(person))
-        self.sees("body", "liaison ok")
-        self.browser.touch()
-        self.browser.run(COUNT_TONES)
-
-    def text(self, selector: str) -> str:
-        return str(self.browser.run("return [...document.querySelectorAll(arguments[0])]"
-                                    ".map((one) => one.innerText).join('\\n')", selector))
-
-    def sees(self, selector: str, *texts: str, picture: str = "") -> None:
-        self.browser.wait(f"{texts} in {selector}",
-                          lambda: all(one in self.text(selector) for one in texts), TIMEOUT)
-        if picture and os.environ.get("VIGIE_PICTURES"):
-            self.browser.picture(os.path.join(os.environ["VIGIE_PICTURES"], picture + ".png"))
-
-    def lacks(self, selector: str) -> None:
-        self.browser.wait("no " + selector, lambda: not self.text(selector), TIMEOUT)
-
-    def press(self, *labels: str) -> None:
-        for label in labels:
-            self.browser.press(label, TIMEOUT)
-
-    def alerts(self, title: str) -> None:
-        self.browser.wait(title, lambda: f"(!) {title}" in self.browser.driver.title, TIMEOUT)
-
-    def chimes(self) -> int:
-        return int(self.browser.run("return window.tones / 2"))
 
 
 @pytest.fixture
@@ -106,7 +63,7 @@ def test_a_late_scan_is_deferred_and_escalates(ris: Ris, staff: Staff, page: Pag
     page.sees("[data-region=deferred]", "patient intubé", picture="deferred")
     late = ris.order("TDM crâne", "Chute", name="BRUNET^Paul")
     clock.advance(minutes=23)
-    page.sees(DECISIONS, "AUBRY", "Examen non commencé", "Demande sans régulateur", picture="duty")
+    page.sees(DECISIONS, "AUBRY", "Examen non commencé", "BRUNET", "Demande sans régulateur", picture="duty")
     page.sees(DECISIONS, "Appeler la régulation · Lyon", "04 00 00 00 01")
     page.sees("[data-urgency=p0]", "EN RETARD")
     assert page.text(DECISIONS).count(exam) == 1
@@ -136,8 +93,14 @@ def test_a_locked_screen_sounds_a_wait(federation: Nodes, staff: Staff, page: Pa
 def test_an_instruction_is_phoned_opened_or_confirmed(staff: Staff, page: Page) -> None:
     exam = request(staff, "DUVAL", "p1")
     page.become(REGULATOR)
-    staff.do(REGULATOR, "revise_protocol", exam, protocol="CRANE-TDM v2", reason="allergie",
-             instructions="Ne pas injecter")
+    page.browser.run(f"location.hash = '#regulator/{exam}'")
+    page.press("Changer le protocole", "Ne pas injecter")
+    page.choose("CRANE-TDM v2")
+    page.type("Motif", "allergie")
+    page.sees("dialog", "enregistré", picture="revise")
+    page.press("Changer le protocole")
+    page.lacks("dialog form")
+    page.close_dialog()
     page.sees("[data-region=call_technologist]", "DUVAL", "Ne pas injecter", picture="call-task")
     page.press("Couper la sonnerie", "Noter l’appel")
     staff.do(REGULATOR, "hold", exam, reason="avis du néphrologue")
@@ -153,6 +116,7 @@ def test_an_instruction_is_phoned_opened_or_confirmed(staff: Staff, page: Page) 
     page.press("Compris")
     page.lacks("[data-region=stopped]")
     assert receipts(staff, exam)[-1] == "acknowledged"
+    page.sees("[data-region=held]", "DUVAL", "néphrologue", picture="held")
     staff.do(REGULATOR, "resume", exam)
     page.sees(".hospital-now", "Attente levée", picture="technologist")
     page.press("Protocole vu")
@@ -166,6 +130,21 @@ def test_an_instruction_is_phoned_opened_or_confirmed(staff: Staff, page: Page) 
     page.press("DUVAL")
     page.sees("[data-region=to-hospital]", "au téléphone à M. Roux", "ouvert à l’hôpital", picture="receipts")
     page.lacks("[data-region=alarm]")
+
+
+def test_a_tick_box_withdraws_the_injection(ris: Ris, staff: Staff, page: Page) -> None:
+    exam = ris.order("TDM crâne avec injection", "Céphalées")
+    page.become(REGULATOR)
+    page.press("Prendre")
+    page.type("Consignes", "Coupes fines")
+    page.press("Ne pas injecter")
+    page.sees(".reg-decision", "enregistré", picture="accept")
+    page.press("Accepter")
+    page.sees("[data-region=call_technologist]", "INJECTION RETIRÉE", "Ne pas injecter. Coupes fines")
+    page.become(TECHNOLOGIST)
+    page.sees("[data-region=pending]", "INJECTION RETIRÉE", picture="no-injection")
+    ris.complete_scan(exam)
+    page.sees("[data-region=instruction]", "peut-être été injecté", picture="injected")
 
 
 def test_an_exam_without_images_is_not_shown_as_performed(staff: Staff, page: Page) -> None:

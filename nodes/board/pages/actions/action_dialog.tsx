@@ -8,9 +8,9 @@ import {addTexts, hasText, tr} from '../common/labels';
 import {command, type Link, type Refused} from '../common/link';
 import {patientName} from '../common/patient';
 import {useDirectory, useExam, usePolling} from '../common/queries';
-import type {Directory, Exam, Row} from '../common/types';
+import type {Directory, Exam, Json, Row} from '../common/types';
 import {Button, Check, Trouble, useAction} from '../design/controls';
-import {ExamLine, PhonedResults, ReportTexts} from '../exam/brief';
+import {ExamLine, PhonedResults, reportsInForce, ReportTexts} from '../exam/brief';
 import {Checklist, checklistOf, checksFor, type Corrections} from '../exam/checklist';
 import {patientLine} from '../exam/facts';
 import {NewTexts} from '../exam/history';
@@ -26,12 +26,16 @@ import {
   type Values,
 } from './actions';
 import {FormDialog, type FormField, type Option} from './form_dialog';
-import {arrangeProtocols, isDoubtful, Mismatch, RiskList, risksOf} from './protocols';
+import {arrangeProtocols, isDoubtful, Mismatch, NoInjection, RiskList, risksOf} from './protocols';
 
 addTexts({
   form_new_result: [
     'LE RÉSULTAT A CHANGÉ pendant l’appel. J’ai aussi dit ce nouveau texte.',
     'THE RESULT HAS CHANGED during the call. I have also given this new text.',
+  ],
+  form_newer_result: [
+    'L’appel est noté, mais UN AUTRE RÉSULTAT vient d’arriver. Dites-le aussi.',
+    'The call is recorded, but ANOTHER RESULT has just arrived. Give that one too.',
   ],
   form_any_reader: ['le mieux placé', 'best available reader'],
 });
@@ -54,13 +58,17 @@ interface ActionProps {
   host: ActionHost;
   exam: Target;
   action: Action;
+  /** In place of the board's, for one use of a general action. */
+  wording?: {title: string; text: string};
 }
 
 /** Resolves to what was done: the room turns the cancellation of an exam that has started into a request. */
 async function perform({host, exam, action}: ActionProps, values: Values): Promise<ActionName> {
   const fields = commandFields(action, exam.exam, values);
   try {
-    await (host.send?.(action.command, fields) ?? command(action.command, host.link.role, fields));
+    const answer = await (host.send?.(action.command, fields) ??
+      command(action.command, host.link.role, fields));
+    if ((answer as Json | undefined)?.why === 'newer_result') throw new Error(tr('form_newer_result'));
     return action.name === 'ask_cancel' ? 'cancel' : action.name;
   } catch (error) {
     if (action.command !== 'cancel' || (error as Refused).body?.why !== 'cancel_asked') throw error;
@@ -119,6 +127,7 @@ function inputOf(field: ActionField, props: ActionProps, directory: Directory | 
         maxBytes: field.max_bytes,
         isLong: field.kind === 'long_text',
         rows: 2,
+        Shortcut: field.key === 'instructions' ? NoInjection : undefined,
       };
   }
 }
@@ -147,17 +156,16 @@ function useRiskReview(details: Exam | null, directory: Directory | null) {
   };
 }
 
-/** The room takes a call as covering every text, so one that arrives during the call must be confirmed. */
+/** A call covers the results on screen, so one that arrives during the call must be confirmed. */
 function useResultReview(details: Exam | null, {name}: Action) {
-  const sent = details?.reports.filter((one) => one.kind !== 'late') ?? [];
-  const newest = details && `${sent[sent.length - 1]?.report} ${details.critical}`;
+  const newest = details && (details.result_index ?? 0);
   const first = useRef(newest);
   first.current ??= newest;
-  const [confirmed, setConfirmed] = useState<string | null>(null);
+  const [confirmed, setConfirmed] = useState<number | null>(null);
   if (name !== 'tell_result' || newest === first.current) return {content: null, isPassed: true};
   const content = (
     <>
-      <ReportTexts reports={sent.slice(-1)} />
+      {details && !resultCallOf(details) && <ReportTexts reports={reportsInForce(details).slice(-1)} />}
       <Check
         label={tr('form_new_result')}
         confirm="new_result"
@@ -200,7 +208,7 @@ function ActionDialog(props: ActionProps) {
     };
   };
   const newest = details ?? exam;
-  const label = actionLabel(host.screen, action.name);
+  const label = props.wording?.title ?? actionLabel(host.screen, action.name);
   const effect = effectKey(props);
   const patient = patientName(newest.sealed) || exam.exam;
   const fields = action.fields.map((field) => ({
@@ -211,7 +219,9 @@ function ActionDialog(props: ActionProps) {
     ...inputOf(field, {...props, exam: newest}, directory),
   }));
   const confirm = async (values: Values) => {
-    const fixed = {...action.fixed, checklist: checklistOf(checks(values))};
+    // A `seen` of 0 would cover every result, also a first one that is not on screen yet.
+    const shown = action.name === 'tell_result' && {seen: newest.result_index || 1};
+    const fixed = {...action.fixed, ...shown, checklist: checklistOf(checks(values))};
     const done = await perform({...props, action: {...action, fixed}}, values);
     host.open(null);
     host.onDone(done, values);
@@ -222,7 +232,10 @@ function ActionDialog(props: ActionProps) {
       exam={exam.exam}
       {...draftOf(host.screen, action.name)}
       patient={patientLine(newest)}
-      text={hasText(effect) && tr(effect, patient, newest.reader, exam.asked_urgency.toUpperCase())}
+      text={
+        props.wording?.text ??
+        (hasText(effect) && tr(effect, patient, newest.reader, exam.asked_urgency.toUpperCase()))
+      }
       fields={fields}
       review={review}
       confirm={label}
@@ -248,17 +261,17 @@ export function openAction(host: ActionHost, exam: Target, action: Action) {
 type Appearance = Pick<ComponentProps<typeof Button>, 'kind' | 'icon' | 'isSmall'> & {label?: string};
 
 /** An action with nothing to ask or to explain is sent at once. */
-export function ActionButton({host, exam, action, ...appearance}: ActionProps & Appearance) {
+export function ActionButton({host, exam, action, wording, ...appearance}: ActionProps & Appearance) {
   const [state, run] = useAction();
-  const props = {host, exam, action};
+  const props = {host, exam, action, wording};
   const start = () =>
     action.fields.length > 0 || hasText(effectKey(props))
-      ? openAction(host, exam, action)
+      ? host.open(() => <ActionDialog {...props} />)
       : run(async () => host.onDone(await perform(props, {}), {}));
   return (
     <>
       <Button
-        label={actionLabel(host.screen, action.name)}
+        label={wording?.title ?? actionLabel(host.screen, action.name)}
         {...appearance}
         disabled={state.isBusy}
         onClick={start}

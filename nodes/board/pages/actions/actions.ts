@@ -37,7 +37,9 @@ export function answered(action: Action | undefined, answers: Values): Action | 
   return {
     ...action,
     fixed: {...action.fixed, ...withoutEmpty(answers)},
-    fields: action.fields.filter(({key}) => !(key in answers)),
+    fields: action.fields
+      .filter(({key}) => !(key in answers))
+      .map(({when, ...field}) => (!when || answers[when.key] === when.value ? field : {...field, when})),
   };
 }
 

@@ -2,7 +2,7 @@
 
 import './actions.css';
 
-import {useId, useState, type FormEvent, type ReactNode} from 'react';
+import {useId, useState, type ComponentType, type FormEvent, type ReactNode} from 'react';
 
 import type {ActionField} from '../common/api_types';
 import {submitKey} from '../common/keys';
@@ -32,6 +32,8 @@ export interface FormField {
   list?: string[];
   /** Texts that a button appends. */
   phrases?: string[];
+  /** A control above the field that edits its text. */
+  Shortcut?: ComponentType<{value: string; onChange: (value: string) => void}>;
   maxBytes?: number;
   isLong?: boolean;
   rows?: number;
@@ -172,7 +174,10 @@ interface InputProps {
   onChange: (value: string) => void;
 }
 
-function Input({field: {key, label, isOptional, hasButtons, phrases, ...field}, ...props}: InputProps) {
+function Input({
+  field: {key, label, isOptional, hasButtons, phrases, Shortcut, ...field},
+  ...props
+}: InputProps) {
   const {value, onChange} = props;
   if (hasButtons) {
     return (
@@ -185,6 +190,7 @@ function Input({field: {key, label, isOptional, hasButtons, phrases, ...field}, 
   }
   return (
     <>
+      {Shortcut && <Shortcut value={value} onChange={onChange} />}
       <Field {...field} {...props} label={isOptional ? `${label} (${tr('form_optional')})` : label} />
       {phrases && (
         <div className="actions">

@@ -23,6 +23,8 @@ export interface Details {
   epoch?: Epoch;
   /** the version of the report from which a correction started */
   basis?: number;
+  /** the index of the text under review from which a reviewer started */
+  countersigns?: number;
   /** the revision of the request when the text was begun */
   seen?: number;
   /** the author's choice in the read-back */

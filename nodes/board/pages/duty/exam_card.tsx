@@ -9,6 +9,7 @@ import type {Row, Task} from '../common/types';
 import {Button, LinkButton} from '../design/controls';
 import {TaskReasons} from '../exam/brief';
 import {Side} from '../exam/facts';
+import {isFinished} from '../exam/lists';
 import {stateLabel} from '../exam/progress';
 import {examName} from '../exam/wording';
 import {callOf, hospitalPhoneOf, remediesOf, type Cause} from '../waits/causes';
@@ -39,6 +40,9 @@ const earlyRemedies: Record<string, ActionName[]> = {
 const lastResorts: ActionName[] = ['cancel', 'ask_cancel', 'take_over', 'bypass'];
 /** Another step closes these: keeping or giving the exam, a new report, or comparing the texts. */
 const selfClosing = ['hand_over', 'new_report', 'settle_late'];
+
+/** Each patient's name costs a query, so the end of an unfolded backlog has none. */
+const namedMax = 20;
 
 type CardProps = ViewProps & {decision: ExamDecision};
 
@@ -77,7 +81,13 @@ export function ExamCard({view, decision}: CardProps) {
           <Closing view={view} row={row} cause={cause} />
         </div>
       ))}
-      <TaskReasons link={view.link} row={row} names={causes.map(({name}) => name)} />
+      <TaskReasons
+        link={view.link}
+        row={row}
+        names={causes.map(({name}) => name)}
+        isAlwaysNamed={place < namedMax}
+      />
+      {row.submitted && <AwaitedReadings view={view} row={row} />}
       {withdrawal && <Replacement view={view} row={row} task={withdrawal} />}
       {(group === 'duty_kind_p0' || group === 'duty_kind_nobody') && view.heads && (
         <ReaderShortlist view={view} row={row} place={place} />
@@ -97,7 +107,7 @@ function Contact({view, row, cause}: CauseProps) {
   );
   if (isRequest(cause)) return atCentre(tr('duty_regulators'), row.origin_site);
   if (cause.wait?.owner === 'reader' && row.reader) return atCentre(row.reader, row.reading_site);
-  const hasOwnNumber = ['reader', 'critical_result'].includes(cause.name) || !!cause.task?.say;
+  const hasOwnNumber = ['reader', 'colleague', 'critical_result'].includes(cause.name) || !!cause.task?.say;
   const phone = hospitalPhoneOf(row, cause) || hospitalOf(view, row.establishment)?.phone;
   if (hasOwnNumber || !phone) return null;
   return (
@@ -187,6 +197,23 @@ function Replacement({view, row, task}: ViewProps & {row: Row; task: Task}) {
         />
       )}
     </div>
+  );
+}
+
+/** A signed report waits for these, so the remedy is on them. */
+function AwaitedReadings({view, row}: ViewProps & {row: Row}) {
+  const readings = view.exams.filter((one) => one.parent === row.exam && !isFinished(one));
+  return (
+    <>
+      {readings.map((one) => (
+        <div key={one.exam} className="duty-line" data-region="awaited">
+          <span className="warn">{joined(tr('purpose_' + one.purpose), stateLabel(one), one.reader)}</span>
+          {one.reader && <Phone number={centreOf(view, one.reading_site)?.phone} />}
+          <StepButton view={view} row={one} name="direct" isMain />
+          <ViewExam exam={one.exam} />
+        </div>
+      ))}
+    </>
   );
 }
 

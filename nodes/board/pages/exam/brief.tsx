@@ -14,6 +14,7 @@ import {CallScript, InstructionCall} from '../waits/instructions';
 import {criticalText, Findings, protocolText, Side} from './facts';
 import {ExamNotes, NewTexts, reasonText} from './history';
 import {Studies} from './images';
+import {UnreadAnswers} from './opinions';
 import {ChangedValues} from './order';
 import {ReportText} from './report_text';
 import {examName} from './wording';
@@ -22,6 +23,7 @@ addTexts({
   images_declined: ['Un radiologue n’a pas pu les lire.', 'A radiologist could not read them.'],
   brief_phoned: ['Déjà dit au téléphone', 'Already given by phone'],
   brief_scan: ['Examen déjà fait : {0}', 'Already scanned: {0}'],
+  brief_countersigned: ['rédigé par {0}, contresigné par {1}', 'written by {0}, countersigned by {1}'],
   brief_quote: ['« {0} »', '“{0}”'],
 });
 
@@ -41,6 +43,9 @@ export function reportsInForce(exam: Exam) {
 /** The kind of a text, as its hospital received it. */
 export const reportLabel = (report: Report) => tr('report_' + (report.standing ?? report.kind));
 
+export const authorsOf = ({author, drafted_by}: Report) =>
+  drafted_by ? tr('brief_countersigned', drafted_by, author) : author;
+
 export function ReportLabel({report}: {report: Report}) {
   return report.standing ? <b className="warn">{reportLabel(report)}</b> : <>{reportLabel(report)}</>;
 }
@@ -55,18 +60,18 @@ export function MissedChange({report}: {report?: Report}) {
 }
 
 /** Each text in full, under its kind and author. */
-export function ReportTexts({reports}: {reports: Report[]}) {
+export function ReportTexts({reports, regions}: Pick<Exam, 'reports' | 'regions'>) {
   return (
     <>
       {reports.map((one) => (
         <div key={one.report}>
           <p className="soft">
             <ReportLabel report={one} />
-            {[one.author, dayAndTime(one.at)].map((part) => part && ` · ${part}`)}
+            {[authorsOf(one), dayAndTime(one.at)].map((part) => part && ` · ${part}`)}
             {one.critical && <span className="bad">{' ' + criticalText(one.critical)}</span>}
           </p>
           <MissedChange report={one} />
-          <ReportText report={one} />
+          <ReportText report={one} regions={regions} />
         </div>
       ))}
     </>
@@ -179,6 +184,7 @@ const reasons: Record<string, ComponentType<{exam: Exam}>> = {
   ),
   wrong_chart: ({exam}) => <Deliveries rows={exam.deliveries.filter((one) => one.state !== 'acked')} />,
   ai_result: Findings,
+  unread_answer: UnreadAnswers,
   ack_change: ChangedValues,
   phoned_before: () => null,
   review_local: ExamNotes,
@@ -191,10 +197,18 @@ const reasons: Record<string, ComponentType<{exam: Exam}>> = {
   hold: ({exam}) => <p>{reasonText(exam)}</p>,
 };
 
+interface TaskReasonsProps {
+  link: Link;
+  row: Row;
+  names: string[];
+  /** Also loads the patient of an exam that is only queued. There can be thousands of those. */
+  isAlwaysNamed?: boolean;
+}
+
 /** The patient, the reasons of these tasks or waits, and what to say on the phone. */
-export function TaskReasons({link, row, names}: {link: Link; row: Row; names: string[]}) {
-  const isQueued = names.every((one) => one === 'reader' || one === 'regulator'); // there can be thousands
-  const [exam] = useExam(link, row.withheld || isQueued ? '' : row.exam);
+export function TaskReasons({link, row, names, isAlwaysNamed}: TaskReasonsProps) {
+  const isQueued = names.every((one) => one === 'reader' || one === 'regulator');
+  const [exam] = useExam(link, row.withheld || (isQueued && !isAlwaysNamed) ? '' : row.exam);
   const hasCall = names.some((one) => one === 'call_technologist' || one === 'instruction');
   const quotesQuestion = hasCall && pendingInstructions(row).some(({kind}) => kind === 'question');
   const result = row.tasks.find(

@@ -1,4 +1,4 @@
-// What happened to an exam since its request: changes to acknowledge, opinions and notes.
+// What happened to an exam since its request: changes to acknowledge, questions and notes.
 
 import {useState} from 'react';
 
@@ -8,7 +8,7 @@ import {eventLabel, hasText, language, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {isOneOf} from '../common/states';
 import {dayAndTime} from '../common/time';
-import type {Card, Exam, Note, Opinion as Reading, Row} from '../common/types';
+import type {Card, Exam, Note, Row} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {examText, Findings} from './facts';
 import {orderLines} from './order';
@@ -26,7 +26,7 @@ export function reasonText({state, flags, reason = '', notes = []}: Row & Partia
 }
 
 /** The question of a child exam. The room asks for some readings itself, with a code. */
-function questionText(question: string) {
+export function questionText(question: string) {
   return hasText('question_' + question) ? tr('question_' + question) : question;
 }
 
@@ -142,38 +142,6 @@ export function Question({exam}: {exam: Exam | null}) {
     <div className="callout calm" data-region="question">
       <b>{heading.filter(Boolean).join(' · ')}</b>
       {note && <pre>{noteText(note)}</pre>}
-    </div>
-  );
-}
-
-function Opinion({opinion}: {opinion: Reading}) {
-  const {purpose, asked_by, question, reader, text, at, state} = opinion;
-  const heading = [tr('purpose_' + purpose), asked_by && tr('opinion_asked_by', asked_by)];
-  const isOver = isOneOf(state, ['CANCELLED', 'REFUSED']);
-  return (
-    <article>
-      <h3>{heading.filter(Boolean).join(' · ')}</h3>
-      <pre>{questionText(question)}</pre>
-      <p className={text ? 'good' : 'soft'}>
-        {text
-          ? tr('opinion_answer', reader, dayAndTime(at))
-          : tr(isOver ? 'opinion_ended' : 'opinion_none', tr('state_' + state))}
-      </p>
-      {text && <pre className="report">{text}</pre>}
-    </article>
-  );
-}
-
-/** The other readings of an exam, each with its question and answer. */
-export function Opinions({exam}: {exam: Exam}) {
-  const opinions = exam.opinions ?? [];
-  if (opinions.length === 0) return null;
-  return (
-    <div className="part" data-region="opinions">
-      <h2>{tr('opinions_title')}</h2>
-      {opinions.map((opinion, index) => (
-        <Opinion key={index} opinion={opinion} />
-      ))}
     </div>
   );
 }

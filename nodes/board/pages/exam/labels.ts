@@ -99,8 +99,8 @@ addTexts({
   ],
   change_ack: ['J’ai pris connaissance de la modification', 'I acknowledge the change'],
   unsent_waits: [
-    'L’hôpital n’a PAS ce texte. Renvoyez-le après sa relecture ; téléphonez tout de suite un résultat urgent.',
-    'The hospital does NOT have this text. Send it again after its review; phone an urgent result now.',
+    'L’hôpital n’a PAS ce texte. Il attend un senior ; téléphonez tout de suite un résultat urgent.',
+    'The hospital does NOT have this text. It awaits a reviewer; phone an urgent result now.',
   ],
   unsent_reviewed: [
     'L’hôpital n’a PAS ce texte. Si vous le modifiez, il devra être relu. Relecture de {0} :',
@@ -112,10 +112,7 @@ addTexts({
     'L’hôpital ne recevra AUCUN des textes soumis à relecture pour cet examen.',
     'The hospital will receive NONE of this exam’s texts that are held for review.',
   ],
-  under_review: [
-    'À superviser : son auteur pourra l’envoyer après votre réponse',
-    'To review: its author can send it after your answer',
-  ],
+  under_review: ['À superviser', 'To review'],
   question_supervised: ['Lecture à superviser', 'A reading to supervise'],
   question_withdrawn: [
     'Le compte rendu a été retiré : un nouveau est attendu',

@@ -26,6 +26,7 @@ import {useOtherViewed} from './viewer_windows';
 addTexts({
   back_title: ['Relecture avant signature', 'Read back before signing'],
   sign_now: ['Signer et envoyer', 'Sign and send'],
+  countersign_now: ['Contresigner et envoyer', 'Countersign and send'],
   preliminary_now: ['Envoyer en préliminaire', 'Send as preliminary'],
   is_critical: [
     'Résultat critique : l’hôpital doit en accuser réception',
@@ -76,6 +77,14 @@ addTexts({
     'Ce texte remplace le compte rendu retiré de {1} et part à l’hôpital ({0}).',
     'This text replaces the withdrawn report of {1} and goes to {0}.',
   ],
+  goes_region: [
+    'Ce texte part tout de suite à l’hôpital ({0}), sous votre nom, dans le compte rendu de {1}.',
+    'This text goes to {0} at once, under your name, in the report of {1}.',
+  ],
+  back_critical_answer: [
+    'Marquée critique, elle s’affiche aussi tout de suite à l’hôpital.',
+    'Because it is marked critical, the hospital is also shown it at once.',
+  ],
   goes_opinion: [
     'Votre réponse s’affiche dans l’examen {1}, où le demandeur la lit. Elle ne devient pas le compte rendu et n’est pas envoyée au système de {0}.',
     'Your answer is shown in exam {1} to the person who asked. It does not become the report and is not sent to {0}.',
@@ -86,12 +95,18 @@ export const reportBytes = 32768;
 const criticalBytes = 128;
 
 /** Whether a text signed for this exam is an answer to a question, and not a report. */
-export function isOpinion(exam: Card | Exam) {
-  return !!exam.parent && exam.purpose !== 'replacement';
+export function isOpinion(exam: Card | Exam, kind: string) {
+  return (
+    !!exam.parent &&
+    exam.purpose !== 'replacement' &&
+    !['countersign', 'region', 'preliminary'].includes(kind)
+  );
 }
 
 function destination(exam: Card | Exam, kind: string) {
-  const child = isOpinion(exam) ? 'opinion' : 'replacement';
+  if (kind === 'countersign')
+    return tr('goes_' + ((exam as Exam).countersign?.kind ?? 'final'), placeName(exam.establishment));
+  const child = isOpinion(exam, kind) ? 'opinion' : 'replacement';
   const labelKey = exam.parent && kind === 'final' ? child : kind;
   return tr('goes_' + labelKey, placeName(exam.establishment), exam.parent || '');
 }
@@ -99,7 +114,10 @@ function destination(exam: Card | Exam, kind: string) {
 /** The board's read-back of a text, asked again when `basis` changes. */
 function useDecoded(props: ReadBackProps, basis: string): {decoded?: Decoded; error?: string} {
   const {exam, text, kind, templates} = props;
-  const question = useMemo(() => ({text, kind, templates}), [exam.exam, basis, text]);
+  const question = useMemo(
+    () => ({text, kind: kind === 'region' ? 'final' : kind, templates}),
+    [exam.exam, basis, text],
+  );
   const [reply, setReply] = useState<{question?: object; decoded?: Decoded; error?: string}>({});
   useEffect(() => {
     let timer = 0;
@@ -124,10 +142,11 @@ function useDecoded(props: ReadBackProps, basis: string): {decoded?: Decoded; er
 
 /** Unread messages, phoned results and other readers' texts, which the new text must not ignore. */
 function AlreadyReported({exam}: {exam: Exam}) {
-  const texts = exam.reports.filter(
-    ({kind, author, settled}) =>
-      author !== exam.reader && (kind === 'late' ? !settled : kind === 'preliminary' && !exam.signed_at),
-  );
+  const sent = exam.signed_at
+    ? []
+    : (exam.regions ?? exam.reports.filter(({kind}) => kind === 'preliminary'));
+  const late = exam.reports.filter(({kind, settled}) => kind === 'late' && !settled);
+  const texts = [...sent, ...late].filter(({author}) => author !== exam.reader);
   return (
     <dl>
       {unreadFor('reader', exam.messages ?? []).map((one) => (
@@ -157,12 +176,12 @@ function TextToSign({text}: {text: string}) {
 }
 
 /** The command's fields that the read-back decides. */
-export type Confirmed = {critical: string; revision?: number};
+export type Confirmed = {critical: string; revision?: number; seen?: number};
 
 interface ReadBackProps {
   exam: Card | Exam;
   link: Link;
-  /** final, late, preliminary, addendum or correction */
+  /** final, late, preliminary, region, countersign, addendum or correction */
   kind: string;
   /** as typed; it does not change while the dialog is open */
   text: string;
@@ -170,6 +189,8 @@ interface ReadBackProps {
   revision?: number;
   /** keeps the critical mark beside the text */
   draft?: Draft;
+  /** the mark of the text from which this one was begun */
+  critical?: string;
   /** from which the text may have been begun */
   templates?: string[];
   /** another tab wrote something else */
@@ -187,12 +208,13 @@ export function ReadBack(props: ReadBackProps) {
   const [details, again] = useExam(link, props.exam.exam);
   const exam = details || props.exam;
   const unread = unreadFor('reader', details?.messages ?? []).pop()?.message;
-  const basis = [exam.side, exam.modality, exam.revision, unread].join();
+  const answers = (exam as Exam).opinions?.filter((one) => one.unread_by).length || 0;
+  const basis = [exam.side, exam.modality, exam.revision, unread, answers].join();
   const {decoded, error} = useDecoded(props, basis);
   // A correction, or a text that is sent again, keeps its critical mark until the author changes it.
   const isSupervised = details?.opinions?.some((one) => one.purpose === 'supervision');
   const stored = details?.reports.filter((one) => (one.held || isSupervised) && one.text === text).pop();
-  const mark = stored?.critical ?? decoded?.critical ?? '';
+  const mark = stored?.critical ?? props.critical ?? decoded?.critical ?? '';
   const [choice, setChoice] = useState(draft?.content?.critical ?? {});
   const {isOn: isCritical = !!mark, code = mark} = choice;
   const choose = (change: typeof choice) => {
@@ -240,10 +262,14 @@ export function ReadBack(props: ReadBackProps) {
       // The signature does not wait for this. If it fails, the message only stays unread.
       command('read_messages', 'reader', {exam: exam.exam, through: unread}).catch(() => undefined);
     }
-    const fields = {critical: isCritical ? code.trim() || criticalCode : '', revision: exam.revision};
+    const fields = {
+      critical: isCritical ? code.trim() || criticalCode : '',
+      revision: exam.revision,
+      seen: decoded?.seen,
+    };
     run(() => props.onSend(fields, warnings.includes('critical_lost'))).then((isSent) => isSent || again());
   };
-  const sendLabel = tr(kind === 'preliminary' ? 'preliminary_now' : 'sign_now');
+  const sendLabel = tr(['preliminary', 'countersign'].includes(kind) ? kind + '_now' : 'sign_now');
   useKeys([{key: submitKey, label: sendLabel, run: send}]);
   // Beside the button, and not under a text that may be longer than the screen.
   const checks = (
@@ -289,9 +315,9 @@ export function ReadBack(props: ReadBackProps) {
     </>
   );
   const goesPreliminary =
-    kind !== 'preliminary' && !isOpinion(exam) && !!preliminaryWarning(link.state, exam);
+    kind !== 'preliminary' && !isOpinion(exam, kind) && !!preliminaryWarning(link.state, exam);
   // An opinion is read on the board, as it was typed.
-  const shown = decoded && (isOpinion(exam) ? text : decoded.text);
+  const shown = decoded && (isOpinion(exam, kind) ? text : decoded.text);
   return (
     <Dialog
       title={tr('back_title')}
@@ -308,8 +334,11 @@ export function ReadBack(props: ReadBackProps) {
       {details && !props.isSigned && <AlreadyReported exam={details} />}
       {goesPreliminary && <PreliminaryWarning exam={exam} link={link} />}
       {!(goesPreliminary && kind === 'final') && (
-        <p className={kind === 'late' || kind === 'correction' ? 'warn' : ''}>{destination(exam, kind)}</p>
+        <p className={['late', 'correction', 'countersign'].includes(kind) ? 'warn' : ''}>
+          {destination(exam, kind)}
+        </p>
       )}
+      {isCritical && isOpinion(exam, kind) && <p className="warn">{tr('back_critical_answer')}</p>}
       {decoded && shown !== text && <p className="warn">{tr('back_altered')}</p>}
       <div tabIndex={0} data-first={true}>
         {decoded ? <TextToSign text={shown ?? ''} /> : error ? <Trouble text={error} /> : tr('loading')}
@@ -322,6 +351,8 @@ export type Snapshot = {
   kind: string;
   text: string;
   report: string;
+  critical?: string;
+  countersigns?: number;
   revision?: number;
   draft?: Draft;
   hasOtherVersion: boolean;

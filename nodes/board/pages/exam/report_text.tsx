@@ -1,12 +1,17 @@
 // A signed text for those who act on it: the conclusion, what a correction has changed, then the rest.
 
-import type {ReportPart, TextRun} from '../common/api_types';
+import type {RegionText, ReportChange, ReportPart, TextRun} from '../common/api_types';
 import {addTexts, tr} from '../common/labels';
 import type {Report} from '../common/types';
 import {Line} from '../design/layout';
 
 addTexts({
+  report_split: [
+    'LU PAR RÉGIONS : chaque conclusion ne vaut que pour sa région.',
+    'READ BY REGION: each conclusion covers only its own region.',
+  ],
   corrected_title: ['Ce qui a changé', 'What has changed'],
+  corrected_draft: ['Ce que {0} a changé au texte de {1}', 'What {0} changed in the text by {1}'],
   corrected_before: ['Avant', 'Before'],
   corrected_after: ['Après', 'After'],
   corrected_removed: ['Supprimé', 'Removed'],
@@ -26,11 +31,11 @@ function Wording({label, runs, Mark}: {label: string; runs: TextRun[]; Mark: 'de
   );
 }
 
-function Corrected({report: {changes = []}}: {report: Report}) {
+function Corrected({title, changes = []}: {title: string; changes?: ReportChange[]}) {
   if (changes.length === 0) return null;
   return (
     <div className="corrected" data-region="corrected">
-      <b>{tr('corrected_title')}</b>
+      <b>{title}</b>
       {changes.map(({heading, before, after}, index) => (
         <div key={index}>
           <small>{heading}</small>
@@ -51,13 +56,30 @@ const partOf = ({heading, text, leads}: ReportPart, index: number) => (
   </div>
 );
 
-export function ReportText({report}: {report: Report}) {
+/** As in messages/types/node/region_headings.hpp. */
+const isOfRegion = ({heading}: ReportPart) => heading.includes(' - LECTURE : ');
+
+/** A region with a critical finding comes before the others. */
+function leadingParts(parts: ReportPart[], regions: RegionText[]) {
+  const isMarked = ({heading}: ReportPart) =>
+    regions.some((one) => one.critical && heading.includes(one.author));
+  const rank = (part: ReportPart) => Number(isOfRegion(part) && !isMarked(part));
+  return parts.filter((one) => one.leads).sort((a, b) => rank(a) - rank(b));
+}
+
+export function ReportText({report, regions = []}: {report: Report; regions?: RegionText[]}) {
   const {parts = []} = report;
   if (parts.length === 0) return null;
+  const isSplit = parts.some(isOfRegion);
   return (
-    <div className="report-text" data-region="report-text">
-      {parts.filter((one) => one.leads).map(partOf)}
-      <Corrected report={report} />
+    <div className={isSplit ? 'report-text by-region' : 'report-text'} data-region="report-text">
+      {isSplit && <b className="warn">{tr('report_split')}</b>}
+      {leadingParts(parts, regions).map(partOf)}
+      <Corrected title={tr('corrected_title')} changes={report.changes} />
+      <Corrected
+        title={tr('corrected_draft', report.author, report.drafted_by ?? '')}
+        changes={report.draft_changes}
+      />
       {parts.filter((one) => !one.leads).map(partOf)}
     </div>
   );

@@ -8,7 +8,7 @@ import {command} from '../common/link';
 import {dayAndTime} from '../common/time';
 import type {Exam, Report} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
-import {Deliveries, MissedChange, reportLabel} from './brief';
+import {authorsOf, Deliveries, MissedChange, reportLabel} from './brief';
 import {criticalText} from './facts';
 import {ReportPdfButtons} from './pdf';
 import {ReadBack} from './read_back';
@@ -60,14 +60,14 @@ function OneText({exam, report, reason, children}: OneTextProps) {
   const heading = [
     reportLabel(report),
     report.version && tr('report_version', report.version),
-    report.author,
+    authorsOf(report),
     dayAndTime(report.at),
     successor && !isWithdrawn && tr('report_replaced'),
   ];
   const preliminary = exam.reports.filter((one) => one.kind === 'preliminary').pop();
   const hasPdf =
     (report.version > 0 || report === preliminary) && !exam.parent && !exam.withheld && !isWithdrawn;
-  const text = <ReportText report={report} />;
+  const text = <ReportText report={report} regions={exam.regions} />;
   return (
     <article>
       <div className="report-header row">

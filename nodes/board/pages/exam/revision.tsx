@@ -25,6 +25,7 @@ export function versionsOf(exam: Exam) {
 
 /** The report as it stands: the newest whole text and the addenda since. Empty once withdrawn. */
 function currentText(exam: Exam) {
+  if (exam.whole_text && versionsOf(exam).pop()?.kind !== 'withdrawal') return exam.whole_text;
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone; // the hospital may be in another
   return versionsOf(exam).reduce((before, {kind, at, text = ''}) => {
     if (kind === 'addendum')
@@ -37,7 +38,7 @@ export function revisionKinds(exam: Exam) {
   return actionOf(exam, 'revise_report')?.fields.find((one) => one.key === 'kind')?.options ?? [];
 }
 
-/** A text that the room holds for a review keeps its draft, and is then shown with `Resend`. */
+/** A text that the room holds for a review is then shown with `Resend`. */
 function SignRevision({exam, link, asked, onDone, onClose}: RevisionProps & {asked: Snapshot}) {
   const promptToPhone = usePhonePrompt(exam, link);
   const isHeld = useRef(false);
@@ -46,6 +47,7 @@ function SignRevision({exam, link, asked, onDone, onClose}: RevisionProps & {ask
     const fields = {exam: exam.exam, report, kind, text, drops_critical, ...confirmed};
     const answer = await command('revise_report', link.role, fields).catch((error: Refused) => {
       isHeld.current = error.body?.why === 'awaits_review';
+      if (isHeld.current) asked.forget();
       throw error;
     });
     promptToPhone(answer);
@@ -111,21 +113,29 @@ export function Resend({exam, link, onDone, held}: ExamProps & {held: Report}) {
   );
 }
 
-/** Writes an addendum, or a correction, which starts from the current report. */
+/** Writes an addendum, or a correction, which starts from the current report. A held text can be edited. */
 export function Revision({exam, link, onDone, kind, onClose}: RevisionProps & {kind: string}) {
   const isCorrection = kind === 'correction';
   const start = isCorrection ? currentText(exam) : '';
   const newest = versionsOf(exam).length;
   const draft = useDraft(exam.exam, kind, '');
   useForgetSigned(draft, exam);
-  const {text = start, basis = newest} = draft.source.content || {};
+  const held = exam.reports.filter((one) => one.held_as === kind && !one.settled).pop();
+  const heldBasis = held && versionsOf(exam).filter((one) => one.index < held.index).length;
+  const {text = held?.text ?? start, basis = heldBasis ?? newest} = draft.source.content || {};
+  const edit = (typed: string) =>
+    draft.source.edit(typed, {about: patientLine(exam), basis, seen: exam.revision});
   const [asked, setAsked] = useState<Snapshot | null>(null);
   const isReady = !!text.trim() && text.trim() !== start.trim() && !excessBytes(text, reportBytes);
   const finish = () => {
     onClose();
     onDone();
   };
-  const review = () => isReady && setAsked(snapshotOf(draft, kind, text.trim()));
+  const review = () => {
+    if (!isReady) return;
+    if (!draft.source.content?.text) edit(text);
+    setAsked({...snapshotOf(draft, kind, text.trim()), critical: held?.critical});
+  };
   useKeys([{key: submitKey, label: tr('revise_review'), run: review}]);
   return (
     <div data-region="revision">
@@ -138,9 +148,7 @@ export function Revision({exam, link, onDone, kind, onClose}: RevisionProps & {k
       <Field
         label={tr('revise_' + kind)}
         value={text}
-        onChange={(typed: string) =>
-          draft.source.edit(typed, {about: patientLine(exam), basis, seen: exam.revision})
-        }
+        onChange={edit}
         isLong
         isFirst
         rows={isCorrection ? 10 : 3}

@@ -17,8 +17,9 @@ import {ackOpened, ackReport, InjectionWarning, Instructions} from '../waits/ins
 import {DueWaits} from '../waits/lines';
 import {ExamFacts, Flags, highlightedNotes} from './facts';
 import {FileTabs} from './file_tabs';
-import {AckChange, ExamNotes, LateResult, Opinions, Question, reasonText} from './history';
+import {AckChange, ExamNotes, LateResult, Question, reasonText} from './history';
 import {OpenImages} from './images';
+import {NewAnswers, Opinions} from './opinions';
 import {PatientBanner} from './patient_banner';
 import {stateLabel} from './progress';
 import {Reports} from './reports';
@@ -118,10 +119,11 @@ export function ExamView({exam, access, link, children, actions, ...mode}: ExamV
           <Question exam={exam} />
           <LateResult exam={shown} link={link} onDone={again} />
           <AckChange exam={shown} link={link} onDone={again} />
+          <NewAnswers exam={shown} link={link} onDone={again} />
           {hadPending && instructions}
           <Reports exam={shown} link={link} reason={reason} onDone={again} {...mode} />
           {!hadPending && instructions}
-          <Opinions exam={exam} />
+          <Opinions exam={exam} link={link} />
           <div className="part">
             <h2>{tr('exam_request', exam.exam)}</h2>
             <ExamFacts exam={exam} hasBanner />

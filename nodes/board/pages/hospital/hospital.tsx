@@ -73,7 +73,7 @@ function Progress({exam, now, phone}: {exam: HospitalExam; now: number; phone: s
       {vitalRequest === 'declined' && (
         <p className="warn">{tr('hospital_p0_declined', exam.urgency.toUpperCase())}</p>
       )}
-      <CriticalLine exam={exam} isNamed={false} hasPhone={false} />
+      <CriticalLine exam={exam} isNamed={false} hasPhone={false} isFolded />
       <SecondQuestion exam={exam} />
     </>
   );
@@ -128,7 +128,7 @@ function ReportStatus({exam, isNew}: {exam: HospitalExam; isNew: boolean}) {
         )}{' '}
         <UnreadBadge row={exam} />
         <small>{joined(report?.author, versions > 1 && tr('hospital_version', versions))}</small>
-        <CriticalLine exam={exam} isNamed={false} hasPhone={false} />
+        <CriticalLine exam={exam} isNamed={false} hasPhone={false} isFolded />
         <MissedChange report={report} />
         <SecondQuestion exam={exam} />
       </div>

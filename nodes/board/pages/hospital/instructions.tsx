@@ -4,6 +4,7 @@ import {offers} from '../actions/actions';
 import {tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {Button, Trouble, useAction} from '../design/controls';
+import {OneOpinion} from '../exam/opinions';
 import {unreadFor} from '../messages/conversation';
 import {changesInjection, pendingInstructions} from '../waits/causes';
 import {ackInstructions, InjectionWarning, ItemText} from '../waits/instructions';
@@ -15,12 +16,18 @@ import {nameOf, type HospitalExam} from './exam_state';
 const newsFor = (exam: HospitalExam, role: string) =>
   pendingInstructions(exam, role).filter((one) => one.kind !== 'question');
 
+const titleOf = (exam: HospitalExam, role: string) =>
+  newsFor(exam, role).every((one) => one.kind === 'second_opinion')
+    ? 'hospital_need_second'
+    : 'hospital_instruction';
+
 export function instructionAlarms(exam: HospitalExam, role: string): Alarm[] {
   const news = newsFor(exam, role);
   if (news.length === 0) return [];
   const key = `${exam.exam} instruction ${news[news.length - 1].number}`;
-  const title = tr(news.every((one) => one.kind === 'message') ? 'thread_alarm' : 'hospital_instruction');
-  return [{key, title, exam: exam.exam, patient: nameOf(exam), isVital: exam.urgency === 'p0'}];
+  const title = tr(news.every((one) => one.kind === 'message') ? 'thread_alarm' : titleOf(exam, role));
+  const isVital = exam.urgency === 'p0' && news.some((one) => one.kind !== 'second_opinion');
+  return [{key, title, exam: exam.exam, patient: nameOf(exam), isVital}];
 }
 
 /** Also marks the messages as read, if the user was shown all of them. */
@@ -48,9 +55,15 @@ export function PendingItems({
   if (items.length === 0) return null;
   return (
     <div className="hospital-question call-script" data-region="pending">
-      {items.map((one) => (
-        <ItemText key={one.number} item={one} />
-      ))}
+      {items.map((one) => {
+        const opinion =
+          one.kind === 'second_opinion' && exam.opinions?.filter(({text}) => text === one.text).pop();
+        return opinion ? (
+          <OneOpinion key={one.number} opinion={opinion} />
+        ) : (
+          <ItemText key={one.number} item={one} />
+        );
+      })}
       <InjectionWarning row={exam} />
     </div>
   );
@@ -70,7 +83,7 @@ function InstructionCard({link, exam, onOpen}: CardProps) {
       className={`panel attention tone-${tone} hospital-need`}
       data-exam={exam.exam}
       data-region="instruction">
-      <CardHeader title={tr('hospital_instruction')} exam={exam} />
+      <CardHeader title={tr(titleOf(exam, link.role))} exam={exam} />
       <PendingItems link={link} exam={exam} />
       <div className="actions">
         <Button

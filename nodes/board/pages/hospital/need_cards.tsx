@@ -47,7 +47,7 @@ function WholeReport({exam}: {exam: HospitalExam}) {
       <SecondQuestion exam={exam} />
       {superseded && <p className="hospital-question">{tr('hospital_superseded_how', superseded.author)}</p>}
       <div className="hospital-report">
-        <ReportTexts reports={superseded ? [...reports, superseded] : reports} />
+        <ReportTexts reports={superseded ? [...reports, superseded] : reports} regions={exam.regions} />
       </div>
     </>
   );

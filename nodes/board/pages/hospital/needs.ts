@@ -46,7 +46,9 @@ export function reportKey(exam: HospitalExam) {
   const report = lastReport(exam);
   // The final version of a text that came as preliminary is news.
   const suffix = report?.standing === 'sent_preliminary' ? ' preliminary' : '';
-  return report ? `${exam.exam} report ${report.report}${suffix}` : '';
+  // A split report keeps the id of one author's text while it gains the other regions.
+  const extent = exam.regions ? ` ${report?.kind} ${report?.text?.length}` : '';
+  return report ? `${exam.exam} report ${report.report}${suffix}${extent}` : '';
 }
 
 /** Names a text in any room: an exam's number changes when it leaves a local room. */
@@ -99,10 +101,22 @@ function newsOf(exam: HospitalExam, user: string): Need | null {
   return {kind, key: reportKey(exam), exam};
 }
 
+/** This second opinion has, or had, its card among the instructions of the original exam. */
+function isInstruction(reading: HospitalExam, exams: HospitalExam[]) {
+  const original = reading.parent ? exams.find((one) => one.exam === reading.parent) : undefined;
+  return original?.to_hospital?.some(
+    ({kind, receipt, text}) =>
+      kind === 'second_opinion' && receipt !== 'phoned' && text === lastReport(reading)?.text,
+  );
+}
+
 export function needsOf(exams: HospitalExam[], isSeen: IsSeen, user: string): Need[] {
   const needOf = (exam: HospitalExam): Need | null => {
     if (!exam.timeline) return null;
     const report = lastReport(exam)?.report;
+    // A finding that is in no report rings again, whatever has been noted of the report.
+    const mark = exam.critical_result?.marks?.filter((one) => one.text && !one.settled).pop();
+    if (mark && exam.flags.includes('critical')) return need(exam, 'critical', `${report} ${mark.at}`);
     if (isWithdrawn(exam)) {
       const withdrawn = need(exam, 'withdrawn', report);
       const replacement = exams.find((one) => one.parent === exam.exam && one.purpose === 'replacement');
@@ -115,7 +129,7 @@ export function needsOf(exams: HospitalExam[], isSeen: IsSeen, user: string): Ne
     if (replacement && !isSeen(replacement.key)) return replacement;
     const outdated = outdatedNeed(exam);
     if (outdated && !isSeen(outdated.key)) return outdated;
-    const news = newsOf(exam, user);
+    const news = isInstruction(exam, exams) ? null : newsOf(exam, user);
     return questionNeed(exam) ?? (news && !isSeen(news.key) ? news : null);
   };
   return exams

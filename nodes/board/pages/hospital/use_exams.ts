@@ -34,6 +34,7 @@ const versionOf = (row: Row) =>
     row.side,
     row.tasks.length,
     row.unread,
+    row.result_index,
     newestInstruction(row),
   ]);
 

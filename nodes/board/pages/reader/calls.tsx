@@ -72,7 +72,7 @@ interface CallProps {
   /** The screen holds the dialog, so it stays when the hospital acknowledges during the call. */
   open: ActionHost['open'];
   confirm: (text: string) => void;
-  /** The hospital no longer needs a call about images. */
+  /** The hospital no longer needs a call. */
   onReceived: () => void;
 }
 
@@ -84,10 +84,10 @@ export function ReaderCall({link, number, isBesideAnother, open, confirm, onRece
     again();
   });
   const wantsImages = !!exam && pendingInstructions(exam).some((one) => one.kind === 'more_images');
-  useEffect(() => {
-    if (exam && !wantsImages) onReceived();
-  }, [exam]);
   const isCritical = !!exam?.flags.includes('critical');
+  useEffect(() => {
+    if (exam && !wantsImages && !isCritical) onReceived();
+  }, [exam]);
   const actions = [
     isCritical && readerAction(exam, 'tell_result'),
     wantsImages && readerAction(exam, 'record_call'),

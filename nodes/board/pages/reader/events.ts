@@ -13,6 +13,7 @@ const endedByOthers = new Set([
   'ExamHeld',
   'ReadTakenOver',
 ]);
+const needsReader = new Set(['TaskOpened', 'ReportReturned', 'CriticalRaised']);
 
 /**
  * Null for most events: the workplace shows the state of the open exam, and the list "to review" that of
@@ -25,6 +26,10 @@ export function announcementOf(event: Event, assigned: string, openExam: string)
   const isHeld = assigned === exam;
   if (kind === 'ChildRead' && event.text === 'supervision')
     return {key: `${key} ${kind}`, text: `${exam} : ${tr('reader_reviewed')}`, tone: 'info'};
+  if (kind === 'ChildRead' && event.text === 'region')
+    return {key: `${key} ${kind}`, text: `${exam} : ${tr('reader_region_read')}`, tone: 'info'};
+  if (kind === 'ReportReturned' && event.state === 'READY' && !isHeld)
+    return {key, text: `${exam} : ${tr('reader_will_return')}`, tone: 'info'};
   if (kind === 'ReadReleased' && event.text === 'moved')
     return {key, text: tr('taken_away', exam, tr('code_moved')), tone: 'info'};
   const isShown = kind === 'ReadTwice' ? event.state !== 'CLOSED' : isHeld && kind.startsWith('Study');
@@ -37,11 +42,11 @@ export function announcementOf(event: Event, assigned: string, openExam: string)
 }
 
 /**
- * The sound of an event; empty: none. While an exam is open, only an AI result of another one sounds.
+ * The sound of an event; empty: none. While an exam is open, another one sounds only if it needs the reader.
  * @param openExam empty: none
  */
 export function soundOf({exam, alert, kind}: Event, openExam: string) {
-  if (openExam && exam !== openExam && kind !== 'TaskOpened') return '';
+  if (openExam && exam !== openExam && !needsReader.has(kind)) return '';
   const hasOwnAlarm =
     /^(ReadOffered|ReadAccepted|SetAsideAsked|Message)/.test(kind) ||
     (exam === openExam && /^(ProcedureChanged|Study|ImagesAdded)/.test(kind));

@@ -183,6 +183,7 @@ export function News({news, openExam, onShow}: {news: Row[]; openExam?: string; 
           row.flags.includes('unacked_change') ||
           row.flags.includes('read_twice') ||
           hasTask(row, 'ai_result') ||
+          hasTask(row, 'unread_answer') ||
           hasTask(row, 'unsent_revision') ||
           hasTask(row, 'images_after_report'),
       )}>
@@ -202,12 +203,13 @@ interface OwnExamProps {
   link: Link;
   /** `purpose` names the draft to continue. */
   shown: {exam: string; purpose: string};
+  onShow: Show;
   confirm: (text: string) => void;
   onClose: () => void;
 }
 
 /** An exam that the reader is not reading now. */
-export function OwnExam({link, shown, confirm, onClose}: OwnExamProps) {
+export function OwnExam({link, shown, onShow, confirm, onClose}: OwnExamProps) {
   const [exam] = useExam(link, shown.exam);
   const [host, dialog] = useReaderHost(link, shown.exam, confirm);
   const phoneAction = readerAction(exam, 'tell_result');
@@ -219,6 +221,9 @@ export function OwnExam({link, shown, confirm, onClose}: OwnExamProps) {
   return (
     <>
       <ExamDialog number={shown.exam} link={link} revision={revision} onClose={onClose}>
+        {exam?.parent && (
+          <Button label={tr('reader_original', exam.parent)} onClick={() => onShow(exam.parent)} />
+        )}
         {exam && callAction && <ActionButton host={host} exam={exam} action={callAction} />}
         {exam && <DeferButton host={host} row={exam} />}
         {exam && phoneAction && <ActionButton host={host} exam={exam} action={phoneAction} />}

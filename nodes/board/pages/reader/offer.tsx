@@ -12,6 +12,7 @@ import {ExamFacts, ExamHead, Flags} from '../exam/facts';
 import {AckChange, Question} from '../exam/history';
 import {PatientBanner} from '../exam/patient_banner';
 import {chooseMode, type Assignment} from './state';
+import {Returned} from './submitted';
 
 interface OfferProps {
   link: Link;
@@ -61,6 +62,7 @@ export function Offer({link, offer, isCompact, onAccept}: OfferProps) {
           <div className="standing row">
             <Flags exam={exam} />
           </div>
+          <Returned exam={details} />
           <AckChange exam={exam} link={link} />
           <Question exam={details} />
           <ExamFacts exam={exam} hasBanner />

@@ -27,6 +27,7 @@ import {AsideRequest, Offer} from './offer';
 import {PhrasesDialog, usePhrases} from './phrases';
 import {Reading, type Opened} from './reading';
 import {useReaderState} from './state';
+import {SubmittedList} from './submitted';
 
 const confirmationMs = 60_000;
 
@@ -71,7 +72,7 @@ export function Reader({me, link}: ScreenProps) {
   const news = useExamList(link, 'mine');
   usePolling(news.reload);
   const {calling, signCritical} = useCallPause(link, reader);
-  const [awaitImages, setAwaitImages] = useState<string[]>([]);
+  const [toCall, setToCall] = useState<string[]>([]);
   const [renderCallDialog, openCallDialog] = useDialogStack();
   const finish = ({exam, epoch}: {exam?: string; epoch?: Epoch}) => {
     hide(exam, epoch);
@@ -86,7 +87,7 @@ export function Reader({me, link}: ScreenProps) {
     const sound = soundOf(event, openExam.current);
     if (sound) raise(tr(event.kind === 'UrgencySet' ? 'event_UrgencySet' : 'reader_news_alarm'), sound);
     if (endedByReader.has(event.kind)) finish(event);
-    if (event.kind === 'ImagesWanted') setAwaitImages((all) => [...all, exam]);
+    if (['ImagesWanted', 'CriticalRaised'].includes(event.kind)) setToCall((all) => [...all, exam]);
     if (event.kind === 'SetAsideAsked') setUrgent(event.exam ?? '');
   };
   useMessages(link, (message) => message.op === 'events' && message.events.forEach(onEvent));
@@ -112,8 +113,8 @@ export function Reader({me, link}: ScreenProps) {
     <Availability link={link} reader={reader} offDuty={offDuty} isCalling={!!calling} onResume={setWanted} />
   );
   const critical = news.rows.filter((row) => row.flags.includes('critical')).map((row) => row.exam);
-  const calls = [...new Set([calling, ...critical, ...awaitImages])]
-    .filter((exam) => exam && exam !== opened?.exam)
+  const calls = [...new Set([calling, ...critical, ...toCall])]
+    .filter((exam) => exam && exam !== opened?.exam && exam !== opened?.card?.parent)
     .map((exam) => (
       <ReaderCall
         key={exam}
@@ -122,7 +123,7 @@ export function Reader({me, link}: ScreenProps) {
         isBesideAnother={!!opened}
         open={openCallDialog}
         confirm={confirm}
-        onReceived={() => setAwaitImages((all) => all.filter((one) => one !== exam))}
+        onReceived={() => setToCall((all) => all.filter((one) => one !== exam))}
       />
     ));
   const offered = offer && (
@@ -187,6 +188,7 @@ export function Reader({me, link}: ScreenProps) {
             {calls}
             <Notices />
             <News news={news.rows} onShow={show} />
+            <SubmittedList me={me} link={link} onOpen={reopen} />
             <DraftList link={link} onOpen={reopen} onShow={show} />
             <History me={me} link={link} onShow={show} />
           </div>
@@ -204,6 +206,7 @@ export function Reader({me, link}: ScreenProps) {
           key={'own ' + shown.exam}
           link={link}
           shown={shown}
+          onShow={show}
           confirm={confirm}
           onClose={() => show('')}
         />

@@ -14,8 +14,9 @@ import {Button} from '../design/controls';
 import {ReportTexts} from '../exam/brief';
 import {ExamFacts, Flags, highlightedNotes, NoteLines} from '../exam/facts';
 import {FileTabs} from '../exam/file_tabs';
-import {AckChange, ExamNotes, LateResult, Opinions, needsAck, Question} from '../exam/history';
+import {AckChange, ExamNotes, LateResult, needsAck, Question} from '../exam/history';
 import {OpenImages, useViewerUrl} from '../exam/images';
+import {NewAnswers, Opinions} from '../exam/opinions';
 import {PatientBanner} from '../exam/patient_banner';
 import {Texts} from '../exam/reports';
 import {Deadline} from '../exam/timeline';
@@ -31,6 +32,7 @@ import type {PhraseStore} from './phrases';
 import {usePriorsTab} from './priors';
 import {Editor} from './report';
 import {CancelRequest, Steps, useReaderHost} from './steps';
+import {Returned} from './submitted';
 
 export type Opened = {exam: string; epoch: Epoch; card: Card | null};
 
@@ -68,6 +70,9 @@ export function Reading(props: ReadingProps) {
   useAlarm(change ? tr('reader_images_alarm') : '', 'once', opened.exam);
   const known = details ?? opened.card;
   const exam = known ?? unknownCard(opened.exam);
+  const [parent, parentAgain] = useExam(link, exam.parent ?? '');
+  usePolling(parentAgain);
+  const isSubmitted = !!details?.submitted && details.reader === props.me.name;
   const onDone = (text: string) => {
     confirm(text);
     again();
@@ -86,20 +91,26 @@ export function Reading(props: ReadingProps) {
         <section className="panel request" aria-label={title} tabIndex={0}>
           <h2>{title}</h2>
           <EscapedViewer exam={opened.exam} />
-          <Reservation link={link} details={details} isAssigned={isAssigned} />
+          {isSubmitted ? (
+            <p className="callout calm">{tr('reader_submitted_how')}</p>
+          ) : (
+            <Reservation link={link} details={details} isAssigned={isAssigned} />
+          )}
+          {isAssigned && <Returned exam={details} />}
           {known && !exam.parent && <PreliminaryWarning exam={exam} link={link} />}
           {exam.flags.includes('undelivered') && (
             <p className="callout" role="alert">
               {tr('reader_undelivered')}
             </p>
           )}
-          {details && <CriticalLine exam={details} />}
+          {details && <CriticalLine exam={parent?.critical_result ? parent : details} />}
           {details && <InjectionWarning row={details} />}
           {details && isAssigned && <Overdue host={host} exam={details} />}
           {change && <ImagesChanged exam={details} change={change} onSeen={markSeen} />}
           <LateResult exam={details} link={link} onDone={again} />
           <AckChange exam={known} link={link} onDone={again} />
           {details && isAssigned && <CancelRequest host={host} exam={details} />}
+          {details && <NewAnswers exam={details} link={link} onDone={again} />}
           <Question exam={details} />
           {details?.under_review && (
             <div className="part" data-region="under-review">
@@ -111,15 +122,18 @@ export function Reading(props: ReadingProps) {
             <Flags exam={exam} />
           </div>
           {known ? <ExamFacts exam={exam} hasBanner /> : <p className="soft">{tr('loading')}</p>}
-          {details && <Colleagues link={link} exam={details} isAssigned={isAssigned} again={again} />}
+          {details && (
+            <Colleagues link={link} parent={parent} exam={details} isAssigned={isAssigned} again={again} />
+          )}
         </section>
         <Editor
+          me={props.me}
           exam={exam}
           details={details}
           epoch={opened.epoch}
           link={link}
           phrases={props.phrases}
-          isLate={!isAssigned}
+          isLate={!isAssigned && !isSubmitted}
           isAsked={props.isAsked}
           hasImageChange={!!change}
           confirm={confirm}
@@ -229,14 +243,13 @@ function ImagesChanged({exam, change, onSeen}: {exam: Exam | null; change: Image
 interface ColleaguesProps {
   link: Link;
   exam: Exam;
+  parent: Exam | null;
   isAssigned: boolean;
   again: () => void;
 }
 
 /** What others have written or said of this exam, and of its parent. */
-function Colleagues({link, exam, isAssigned, again}: ColleaguesProps) {
-  const [parent, parentAgain] = useExam(link, exam.parent);
-  usePolling(parentAgain);
+function Colleagues({link, exam, parent, isAssigned, again}: ColleaguesProps) {
   const hasNotes = parent?.notes?.some((note) => ['UrgencySet', 'ResultTold'].includes(note.event));
   return (
     <>
@@ -253,11 +266,11 @@ function Colleagues({link, exam, isAssigned, again}: ColleaguesProps) {
             <NoteLines notes={parent.notes} event="UrgencySet" label={tr('exam_urgency_reason')} />
             <NoteLines notes={parent.notes} event="ResultTold" label={tr('exam_phoned')} />
           </dl>
-          <Texts exam={parent} link={link} onDone={parentAgain} isReadOnly />
+          <Texts exam={parent} link={link} onDone={again} isReadOnly />
         </div>
       )}
       <Instructions link={link} exam={exam} onDone={again} />
-      <Opinions exam={exam} />
+      <Opinions exam={exam} link={link} />
       <ExamNotes exam={exam} without={[...highlightedNotes, 'ReadAsked']} />
     </>
   );

@@ -1,15 +1,15 @@
 // The editor of an exam's report, or of the answer to a colleague's question: saved as it is typed,
 // read back, signed.
 
-import {useLayoutEffect, useRef, useState, type KeyboardEvent} from 'react';
-import {flushSync} from 'react-dom';
+import {useState} from 'react';
 
-import {mayTakeFocus, submitKey, useKeys} from '../common/keys';
-import {addTexts, tr, trCount} from '../common/labels';
-import {command, randomId, Refused, type Link} from '../common/link';
-import {useDirectory} from '../common/queries';
-import type {Card, Directory, Epoch, Exam, Json} from '../common/types';
-import {Button, excessBytes, Field} from '../design/controls';
+import type {Status} from '../common/api_types';
+import {submitKey, useKeys} from '../common/keys';
+import {addTexts, tr} from '../common/labels';
+import {call, command, randomId, Refused, type Link} from '../common/link';
+import {useDirectory, useReply} from '../common/queries';
+import type {Card, Directory, Epoch, Exam, Json, Me} from '../common/types';
+import {Button, excessBytes} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
 import {useDraft, whileSigning} from '../drafts/drafts';
 import {patientLine, protocolText} from '../exam/facts';
@@ -26,25 +26,11 @@ import {
 import {warnUnsent} from '../exam/unsent_notices';
 import {usePhonePrompt} from '../local/reports';
 import type {CriticalSigning} from './calls';
+import {CountersignNotice, useCountersigning} from './countersign';
 import {normalReportFor, regionParts, type NormalReport} from './normal_reports';
-import {templatesFor, type Entry} from './phrase_list';
-import {PhrasesDialog, type PhraseStore} from './phrases';
-import {
-  fieldsOf,
-  firstBlank,
-  isBlank,
-  normalEdit,
-  normalText,
-  phraseEdit,
-  selectionAfter,
-  skeleton,
-  stopFrom,
-  templateEdit,
-  templatesIn,
-  withoutEmptyParts,
-  type Edit,
-  type Span,
-} from './report_text';
+import type {PhraseStore} from './phrases';
+import {ReportField} from './report_field';
+import {isBlank, normalText, skeleton, templatesIn, withoutEmptyParts} from './report_text';
 
 addTexts({
   report: ['Compte rendu', 'Report'],
@@ -57,6 +43,14 @@ addTexts({
     'The exam has changed: acknowledge that before signing.',
   ],
   signed: ['{0} : signé et envoyé', '{0}: signed and sent'],
+  submitted: [
+    '{0} : signé, envoyé en préliminaire en attendant un confrère. Vous pouvez lire un autre examen.',
+    '{0}: signed, and sent as preliminary while a colleague is awaited. You can read another exam.',
+  ],
+  region_how: [
+    'Votre région : {0}. Votre texte part à l’hôpital sous votre nom, dans le compte rendu.',
+    'Your region: {0}. Your text goes to the hospital under your name, in the report.',
+  ],
   answered: [
     '{0} : réponse signée et transmise au demandeur',
     '{0}: answer signed and sent to the person who asked',
@@ -87,6 +81,30 @@ function skeletonOf(exam: Card | Exam, directory: Directory | null, normal?: Nor
   return skeleton(questions.join('\n').replace(/\r\n?/g, '\n'), technique, labels);
 }
 
+/** What this reader has already sent on an unfinished exam, without the regions of colleagues. */
+function ownText(exam: Exam | null, me: Me) {
+  if (!exam || exam.signed_at) return undefined;
+  const text = exam.regions
+    ? exam.regions.find(({region}) => !region)
+    : exam.reports.find(({kind}) => kind === 'preliminary');
+  return String(text?.author_id) === me.person ? text : undefined;
+}
+
+/** Below this feature level, the text of a region is only an answer to the exam's reader. */
+const joinedRegionsLevel = 12;
+
+function useJoinsReport(link: Link, {purpose}: Card | Exam) {
+  const [status] = useReply<Status>(link, purpose === 'region' ? 'status' : '', () => false);
+  return purpose === 'region' && (!status || status.sites.some(({level}) => level >= joinedRegionsLevel));
+}
+
+/** After `kept_preliminary`. A room at an older level leaves the exam with its reader. */
+const isAuthorFree = (exam: string) =>
+  call<Exam>(`exams/${exam}?role=reader`).then(
+    ({submitted, signed_at}) => submitted || !!signed_at,
+    () => false,
+  );
+
 /** The notice lasts until the room has the text, and has not set it aside as late. */
 function warnOf(exam: string, report: string, text: string) {
   const hasEnded = ({reports}: Exam) =>
@@ -98,18 +116,22 @@ function warnOf(exam: string, report: string, text: string) {
 async function sign(
   exam: Card | Exam,
   epoch: Epoch,
-  {report, text}: Snapshot,
+  {kind, report, text, countersigns}: Snapshot,
   confirmed: Confirmed,
   promptToPhone: (answer: Json) => boolean,
   link: Link,
 ) {
+  const isAnswer = isOpinion(exam, kind);
   try {
-    const answer = await command('sign', 'reader', {exam: exam.exam, epoch, report, text, ...confirmed});
-    if (!isOpinion(exam) && promptToPhone(answer)) return '';
-    if (answer.code !== 'kept') return tr(isOpinion(exam) ? 'answered' : 'signed', exam.exam);
+    const fields = {exam: exam.exam, epoch, report, text, countersigns, ...confirmed};
+    const answer = await command('sign', 'reader', fields);
+    if (!isAnswer && promptToPhone(answer)) return '';
+    if (answer.code !== 'kept') return tr(isAnswer ? 'answered' : 'signed', exam.exam);
     warnOf(exam.exam, report, tr('kept', exam.exam));
   } catch (error) {
-    if ((error as Refused).body?.why === 'request_changed') throw error;
+    const why = (error as Refused).body?.why;
+    if (why === 'kept_preliminary' && (await isAuthorFree(exam.exam))) return tr('submitted', exam.exam);
+    if (why === 'request_changed' || why === 'reviewed_text_changed') throw error;
     // Another reader has the exam, or has signed it: the room keeps the text as a late one.
     if (!(error instanceof Refused && ['stale', 'already_final'].includes(error.code))) throw error;
     // A centre that works alone sends a shared exam's stored report before the room has seen it.
@@ -120,6 +142,7 @@ async function sign(
 }
 
 interface EditorProps {
+  me: Me;
   exam: Card | Exam;
   details: Exam | null;
   epoch: Epoch;
@@ -139,20 +162,45 @@ export function Editor(props: EditorProps) {
   const {exam, details, epoch, isLate, confirm} = props;
   const directory = useDirectory();
   const promptToPhone = usePhonePrompt(exam, props.link);
-  const draft = useDraft(exam.exam, 'report', '', {epoch, about: patientLine(exam), seen: exam.revision});
+  const draft = useDraft(exam.exam, 'report', '');
+  const countersigning = useCountersigning(draft.source, details);
+  const setText = (next: string) =>
+    draft.source.edit(next, {
+      epoch,
+      about: patientLine(exam),
+      seen: exam.revision,
+      countersigns: countersigning.index,
+    });
+  const isRegion = useJoinsReport(props.link, exam);
+  const signedKind = countersigning.isOn ? 'countersign' : isRegion ? 'region' : 'final';
   useForgetSigned(draft, details);
   const typed = draft.source.content?.text;
   const isReport = !exam.parent || templatePurposes.includes(exam.purpose ?? '');
   const normal = isReport ? normalReportFor(exam) : undefined;
   const start = isReport ? skeletonOf(exam, directory, normal) : '';
-  const text = typed ?? start;
+  const earlier = countersigning.isOn ? countersigning.offered : ownText(details, props.me);
+  const written = typed ?? earlier?.text;
+  const text = written ?? start;
   const [asked, setAsked] = useState<Snapshot | null>(null);
 
   const obstacle = needsAck(details) ? 'ack_first' : isBlank(text) ? 'blank' : '';
-  const isReady = !obstacle && !!typed?.trim() && !excessBytes(text, reportBytes);
-  const review = (kind: string) => isReady && setAsked(snapshotOf(draft, kind, withoutEmptyParts(text)));
-  useKeys([submitKey, 's'].map((key) => ({key, label: tr('sign'), run: () => review('final')})));
-  if (!draft.isLoaded) return <section className="panel editor">{tr('loading')}</section>;
+  const isReady =
+    !obstacle && !countersigning.isOutdated && !!written?.trim() && !excessBytes(text, reportBytes);
+  // Keys that are typed before the text under review arrives would start an answer.
+  const isLoading = !draft.isLoaded || (exam.purpose === 'supervision' && !details && typed === undefined);
+  const review = (kind: string) => {
+    if (!isReady || isLoading) return;
+    if (typed === undefined) setText(text);
+    const countersigns = kind === 'countersign' ? countersigning.index : undefined;
+    setAsked({
+      ...snapshotOf(draft, kind, withoutEmptyParts(text)),
+      countersigns,
+      critical: earlier?.critical,
+    });
+  };
+  const signLabel = tr(countersigning.isOn ? 'counter_sign' : 'sign');
+  useKeys([submitKey, 's'].map((key) => ({key, label: signLabel, run: () => review(signedKind)})));
+  if (isLoading) return <section className="panel editor">{tr('loading')}</section>;
 
   const send = async (confirmed: Confirmed) => {
     if (!asked) return;
@@ -165,7 +213,9 @@ export function Editor(props: EditorProps) {
     } else {
       const signNow = () =>
         whileSigning(exam.exam, sign(exam, epoch, asked, confirmed, promptToPhone, props.link));
-      const needsCall = !!confirmed.critical && !isOpinion(exam) && !isLate;
+      const isRepeated = asked.text === earlier?.text && confirmed.critical === earlier.critical;
+      const isNews = !isRepeated || exam.flags.includes('critical');
+      const needsCall = !!confirmed.critical && isNews && !isOpinion(exam, asked.kind) && !isLate;
       confirm(await (needsCall ? props.signCritical(exam.parent || exam.exam, signNow) : signNow()));
       asked.forget();
       props.onSigned();
@@ -173,10 +223,13 @@ export function Editor(props: EditorProps) {
   };
   return (
     <section className="panel editor">
+      <CountersignNotice review={countersigning} />
+      {isRegion && <p className="callout calm">{tr('region_how', tr('region_' + exam.region))}</p>}
       <ReportField
-        label={`${tr(isOpinion(exam) ? 'report_answer' : 'report')} ${exam.exam}`}
+        key={String(countersigning.isOn)}
+        label={`${tr(isOpinion(exam, signedKind) ? 'report_answer' : 'report')} ${exam.exam}`}
         text={text}
-        onChange={draft.set}
+        onChange={setText}
         skeleton={start}
         isTyped={typed !== undefined}
         isAsked={props.isAsked}
@@ -185,18 +238,25 @@ export function Editor(props: EditorProps) {
         phrases={props.phrases}
       />
       <div className="editor-status">
-        <DraftStatus draft={{...draft, value: text}} />
+        <DraftStatus draft={{...draft, value: text, set: (next) => setText(String(next))}} />
         {obstacle && <p className={obstacle === 'blank' ? 'soft' : 'warn'}>{tr(obstacle)}</p>}
       </div>
       <div className="actions">
         <Button
-          label={tr('sign')}
+          label={signLabel}
           hint={submitKey}
           kind="main"
           disabled={!isReady}
-          onClick={() => review('final')}
+          onClick={() => review(signedKind)}
         />
-        {!isLate && !exam.parent && (
+        {countersigning.offered && (
+          <Button
+            label={tr(countersigning.isOn ? 'counter_answer' : 'counter_back')}
+            disabled={!countersigning.canSwitch}
+            onClick={countersigning.toggle}
+          />
+        )}
+        {!isLate && !details?.submitted && (!exam.parent || isRegion) && (
           <Button label={tr('preliminary')} disabled={!isReady} onClick={() => review('preliminary')} />
         )}
       </div>
@@ -204,10 +264,11 @@ export function Editor(props: EditorProps) {
         <ReadBack
           exam={exam}
           link={props.link}
-          kind={isLate && asked.kind === 'final' ? 'late' : asked.kind}
+          kind={isLate && ['final', 'region'].includes(asked.kind) ? 'late' : asked.kind}
           text={asked.text}
           revision={asked.revision}
           draft={asked.draft}
+          critical={asked.critical}
           templates={templatesIn(asked.text, [
             ...(normal ? [normalText(normal)] : []),
             ...props.phrases.all.templates.map((one) => one.text),
@@ -219,174 +280,5 @@ export function Editor(props: EditorProps) {
         />
       )}
     </section>
-  );
-}
-
-// The report's text field and its tools. It is a plain text area, so that dictation software can write in it.
-// The tools edit it as typing would, so that the browser's undo keeps working.
-
-const selectionOf = (area: HTMLTextAreaElement): Span => ({
-  start: area.selectionStart,
-  end: area.selectionEnd,
-});
-
-function select(area: HTMLTextAreaElement, {start, end}: Span) {
-  if (area.scrollHeight > area.clientHeight) {
-    // Browsers scroll to the cursor when the field gets the focus, but not to a selection that a script sets.
-    area.setSelectionRange(end, end);
-    area.blur();
-    area.focus();
-  }
-  area.setSelectionRange(start, end);
-}
-
-function applyEdit(area: HTMLTextAreaElement, edit: Edit) {
-  area.focus();
-  area.setSelectionRange(edit.start, edit.end);
-  // execCommand is deprecated, but it is the only edit by a script that the undo history records.
-  if (!document.execCommand('insertText', false, edit.text)) {
-    area.setRangeText(edit.text);
-    area.dispatchEvent(new Event('input', {bubbles: true}));
-  }
-  select(area, selectionAfter(edit));
-}
-
-addTexts({
-  editor_normal: ['Compte rendu normal', 'Normal report'],
-  editor_rest_normal: ['Le reste est normal', 'The rest is normal'],
-  editor_normal_how: [
-    'Remplit seulement les rubriques vides. Ctrl+Z annule.',
-    'Fills only the empty parts. Ctrl+Z undoes it.',
-  ],
-  editor_tab: ['Tab : rubrique suivante', 'Tab: next part'],
-  editor_fields: ['Tab : {0} champs à remplir', 'Tab: {0} fields to fill in'],
-  editor_fields_one: ['Tab : {0} champ à remplir', 'Tab: {0} field to fill in'],
-  editor_phrase: ['Tab insère : {0}', 'Tab inserts: {0}'],
-});
-
-const templateButtonsMax = 2;
-
-interface ReportFieldProps {
-  label: string;
-  text: string;
-  onChange: (text: string) => void;
-  /** The text with which this report starts. */
-  skeleton: string;
-  isTyped: boolean;
-  /** The user has asked for this exam. */
-  isAsked: boolean;
-  protocol?: string;
-  normal?: NormalReport;
-  phrases: PhraseStore;
-}
-
-function ReportField(props: ReportFieldProps) {
-  const {text, normal, phrases} = props;
-  const box = useRef<HTMLDivElement>(null);
-  const area = () => box.current?.querySelector('.field > textarea') as HTMLTextAreaElement;
-  const [selection, setSelection] = useState({start: 0, end: 0});
-  const [isListOpen, setIsListOpen] = useState(false);
-  const isLeaving = useRef(false);
-
-  // The cursor goes where typing starts, and again if the untouched skeleton changes.
-  const placeCursor = () => area().setSelectionRange(firstBlank(text), firstBlank(text));
-  useLayoutEffect(() => {
-    const isFree = props.isAsked ? !document.querySelector('dialog[open]') : mayTakeFocus();
-    if (isFree) area().focus({preventScroll: true});
-    placeCursor();
-  }, []);
-  useLayoutEffect(() => {
-    if (!props.isTyped) placeCursor();
-  }, [props.skeleton]);
-
-  const insertTemplate = (template: string) =>
-    applyEdit(area(), templateEdit(text, props.skeleton, template, area().selectionEnd));
-  const insertChosen = (chosen: Entry) => {
-    // The field accepts an edit only once the dialog has closed.
-    flushSync(() => setIsListOpen(false));
-    const at = area().selectionEnd;
-    if (chosen.kind === 'templates') insertTemplate(chosen.text);
-    else applyEdit(area(), {start: at, end: at, text: chosen.text});
-  };
-
-  const toNormal = normal && normalEdit(text, normal);
-  const insertNormal = () => {
-    if (!toNormal) return;
-    applyEdit(area(), toNormal);
-    const {value} = area();
-    const needsConclusion = fieldsOf(toNormal.text).length === 0 && /CONCLUSION :\s*$/.test(value);
-    if (needsConclusion) select(area(), {start: value.length, end: value.length});
-  };
-  const normalLabel = tr(isBlank(text) || !text.trim() ? 'editor_normal' : 'editor_rest_normal');
-  const openList = () => setIsListOpen(true);
-  useKeys([
-    {key: 'm', label: tr('phrases_title'), run: openList},
-    ...(normal ? [{key: 'n', label: normalLabel, run: insertNormal}] : []),
-  ]);
-
-  /** Tab leaves the field after the last stop, or at once after Escape. */
-  const onKeyDown = (event: KeyboardEvent) => {
-    if (event.target !== area() || event.key === 'Shift') return;
-    const wasLeaving = isLeaving.current;
-    isLeaving.current = event.key === 'Escape';
-    if (event.key !== 'Tab' || wasLeaving || event.ctrlKey || event.altKey || event.metaKey) return;
-    const {value} = area();
-    const edit = !event.shiftKey && phraseEdit(value, selectionOf(area()), phrases.all.phrases);
-    const stop = stopFrom(value, selectionOf(area()), event.shiftKey);
-    if (edit || stop) event.preventDefault();
-    if (edit) applyEdit(area(), edit);
-    else if (stop) select(area(), stop);
-  };
-
-  const phrase = phraseEdit(text, selection, phrases.all.phrases);
-  const fieldCount = fieldsOf(text).length;
-  const hint = fieldCount > 0 ? trCount('editor_fields', fieldCount) : tr('editor_tab');
-  return (
-    <div
-      className="report-field"
-      ref={box}
-      onKeyDown={onKeyDown}
-      onSelect={() => setSelection(selectionOf(area()))}>
-      <div className="report-tools">
-        {templatesFor(phrases.all, props.protocol)
-          .slice(0, templateButtonsMax)
-          .map((one) => (
-            <Button key={one.name} label={one.name} isSmall onClick={() => insertTemplate(one.text)} />
-          ))}
-        {normal && (
-          <Button
-            label={normalLabel}
-            hint="Alt+n"
-            title={tr('editor_normal_how')}
-            isSmall
-            disabled={!toNormal}
-            onClick={insertNormal}
-          />
-        )}
-      </div>
-      <Button label={tr('phrases_title')} kind="quiet" isSmall onClick={openList} />
-      <Field
-        label={props.label}
-        value={text}
-        onChange={props.onChange}
-        isLong
-        rows={6}
-        maxBytes={reportBytes}
-        purpose="report"
-      />
-      <small
-        className={phrase || fieldCount > 0 ? 'report-hint ellipsis active' : 'report-hint ellipsis'}
-        data-region="editor-hint">
-        {phrase ? tr('editor_phrase', phrase.text) : hint}
-      </small>
-      {isListOpen && (
-        <PhrasesDialog
-          store={phrases}
-          protocol={props.protocol}
-          onInsert={insertChosen}
-          onClose={() => setIsListOpen(false)}
-        />
-      )}
-    </div>
   );
 }

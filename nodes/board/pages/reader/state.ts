@@ -17,8 +17,8 @@ export interface Assignment {
   until: number;
 }
 
-function assignmentIn({card, at}: ReaderState): Assignment | null {
-  if (!card) return null;
+function assignmentIn({card, at, is_submitted}: ReaderState): Assignment | null {
+  if (!card || is_submitted) return null;
   const until =
     card.offered_until && at ? performance.now() + Date.parse(card.offered_until) - Date.parse(at) : 0;
   return {exam: card.exam, epoch: card.epoch ?? {}, card, isAccepted: card.state !== 'OFFERED', until};
@@ -59,7 +59,7 @@ export function useReaderState(link: Link, onAssigned: (card: Card) => void) {
     if (mode === askedMode) askedMode = '';
     hasReconnected.current = false;
     const next = assignmentIn(message.reader);
-    if (before && next?.isAccepted && before.card?.exam !== next.exam) onAssigned(next.card);
+    if (before && next?.isAccepted && assignmentIn(before)?.exam !== next.exam) onAssigned(next.card);
     setReader((latest.current = message.reader));
     setAssignment(next);
   });

@@ -83,6 +83,7 @@ export function Steps({host, exam, isAssigned, isPausing}: StepsProps) {
   const togglePause = () => run(() => chooseMode(isPausing ? 'free' : 'away'));
   const names: ActionName[] = isAssigned ? readingSteps : ['tell_result'];
   const actions = names.flatMap((name) => readerAction(exam, name) ?? []);
+  const split = isAssigned && answered(actionOf(exam, 'ask_read'), {purpose: 'region', reader: ''});
   return (
     <>
       {exam &&
@@ -97,6 +98,16 @@ export function Steps({host, exam, isAssigned, isPausing}: StepsProps) {
             isSmall
           />
         ))}
+      {exam && split && (
+        <ActionButton
+          host={host}
+          exam={exam}
+          action={split}
+          wording={{title: tr('reader_split'), text: tr('reader_split_how')}}
+          kind="quiet"
+          isSmall
+        />
+      )}
       {isAssigned && (
         <Button label={tr('pause_after')} kind="quiet" isSmall isPressed={isPausing} onClick={togglePause} />
       )}

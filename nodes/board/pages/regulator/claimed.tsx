@@ -7,6 +7,7 @@ import {
   arrangeProtocols,
   isDoubtful,
   Mismatch,
+  NoInjection,
   RiskList,
   risksOf,
   RiskSummary,
@@ -259,6 +260,7 @@ export function Claimed(props: ClaimedProps) {
               checks={checks}
               onCorrect={(one) => choose({corrections: {...corrections, ...one}})}
             />
+            <NoInjection value={instructions} onChange={(text) => choose({instructions: text})} />
             <Field
               label={`${tr('field_instructions')} (O)`}
               value={instructions}

@@ -45,7 +45,7 @@ export function ItemText({item}: {item: CallItem}) {
   const {kind, text, needs_person} = item;
   return (
     <p className="call-item">
-      <b className={needs_person ? 'bad' : undefined}>
+      <b className={needs_person || kind === 'finding' ? 'bad' : undefined}>
         {tr(changesInjection(item) ? 'say_injection' : 'instruction_' + kind)}
       </b>{' '}
       {text && tr('brief_quote', text)}
@@ -120,7 +120,7 @@ export function ResultCall({exam}: {exam: Row & Partial<Exam>}) {
   const task = resultCallOf(exam);
   return (
     <>
-      <CriticalLine exam={exam} isNamed={false} />
+      <CriticalLine exam={exam} isNamed={false} isFolded={!!task} />
       {task && <CallScript row={exam} say={task.say} phone={task.phone} />}
       {!task && !exam.critical_result && <PhoneLink phone={exam.callback_phone || exam.phone} />}
     </>

@@ -36,3 +36,9 @@ test('what puts a signed report in doubt is a warning, unless a list has the exa
   assert.equal(announcementOf(event('ReadTwice', 'B'), 'A', 'A'), null);
   assert.equal(announcementOf({...event('ReadTwice', 'B'), state: 'CLOSED'}, 'A', 'A')?.tone, 'warn');
 });
+
+test('a returned report and a colleague’s critical finding sound while another exam is open', () => {
+  for (const kind of ['ReportReturned', 'CriticalRaised']) {
+    assert.equal(soundOf(event(kind, 'B', 'chime'), 'A'), 'once');
+  }
+});
