@@ -4,6 +4,7 @@
 
 #include "messages/hl7/reports/report_changes.hpp"
 #include "messages/hl7/reports/report_sections.hpp"
+#include "messages/hl7/reports/split_report.hpp"
 #include "messages/support/text.hpp"
 #include "messages/workflow/labels.hpp"
 
@@ -41,17 +42,26 @@ std::string change_label(const std::string& change, Language language) {
   return text;
 }
 
+/// In a split report, all of a region leads if it has no conclusion. Otherwise a colleague's normal
+/// conclusion would seem to cover it.
+void add_region_parts(std::vector<replies::ReportPart>& parts, const RegionBlock& block,
+                      bool is_split) {
+  const std::vector<hl7::TypedSection> sections = hl7::typed_sections_of(block.text);
+  bool leads_on = is_split && !hl7::has_conclusion(sections);
+  for (const hl7::TypedSection& section : sections) {
+    // The sections of a final addendum stay under its date.
+    leads_on |= section.is_addendum && !sections.front().is_addendum;
+    parts.push_back({support::join_filled({std::string(block.heading), section.heading}, " · "),
+                     section.text, section.is_conclusion || section.is_addendum || leads_on});
+  }
+}
+
 }  // namespace
 
 std::vector<replies::ReportPart> report_parts(std::string_view text) {
   std::vector<replies::ReportPart> parts;
-  const std::vector<hl7::TypedSection> sections = hl7::typed_sections_of(text);
-  bool is_appended = false;  // the sections of a final addendum stay under its date
-  for (const hl7::TypedSection& section : sections) {
-    is_appended |= section.is_addendum && !sections.front().is_addendum;
-    parts.push_back({section.heading, section.text,
-                     section.is_conclusion || section.is_addendum || is_appended});
-  }
+  const std::vector<RegionBlock> blocks = region_blocks(text);
+  for (const RegionBlock& block : blocks) add_region_parts(parts, block, blocks.size() > 1);
   std::stable_partition(parts.begin(), parts.end(), [](const auto& part) { return part.leads; });
   return parts;
 }

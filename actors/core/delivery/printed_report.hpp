@@ -26,6 +26,7 @@ enum class PrintedPart : char {
   // The remaining parts are printed in the order of the list.
   notice = 'n',
   divider = 'd',  ///< label only: starts an addendum, the text that it completes, or the details
+  region = 'a',   ///< starts a region of a split report: its title, and who has read it
   section = 'b',  ///< a heading, which may be empty, and the signed text under it
   conclusion = 'o',
   change = 'x',  ///< a corrected passage, before or after; see printed_highlight

@@ -11,6 +11,7 @@
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/reports/cda.hpp"
 #include "messages/hl7/reports/report.hpp"
+#include "messages/hl7/reports/split_report.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/types/node/document_notes.hpp"
@@ -314,6 +315,8 @@ Result<Outgoing> report_message(const DeliveryJob& job, const hl7::Feed& feed,
   if (is_version(report->kind)) {
     content.signed_at = content.sent_at;
     if (feed.cda) content.document = document_of(job, *report);
+    for (const auto& [name, rpps] : hl7::co_authors(content.text, {job.author, job.author_rpps}))
+      content.co_authors.push_back(clinician(name, rpps));
     content.document.images_at = clock.at(dates.utc(job.record.images_at));
     content.document.pdf = std::move(pdf);
     if (is_provisional(job.record)) make_provisional(job.record, *report, content);

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "actors/core/delivery/printed_report.hpp"
+#include "actors/core/delivery/printed_status.hpp"
 #include "actors/core/delivery/report_message.hpp"
 #include "actors/core/delivery/report_versions.hpp"
 #include "messages/hl7/orders/changes.hpp"
@@ -11,6 +12,7 @@
 #include "messages/hl7/reports/report_changes.hpp"
 #include "messages/hl7/reports/report_order.hpp"
 #include "messages/hl7/reports/report_sections.hpp"
+#include "messages/hl7/reports/split_report.hpp"
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/hl7/terms/side_words.hpp"
 #include "messages/hl7/text/spelling.hpp"
@@ -23,68 +25,6 @@
 
 namespace vigie::delivery {
 namespace {
-
-/// The status of a report version, as its PDF shows it.
-struct PrintedStatus {
-  std::string label;      ///< on every page
-  std::string watermark;  ///< empty for a report that is final and current
-  PrintedTone tone = PrintedTone::plain;
-  std::string headline, explanation;  ///< of a notice on the first page; empty: none
-};
-
-std::string version_label(const Report& report) {
-  return report.version ? "VERSION " + std::to_string(report.version.value) : "PRÉLIMINAIRE";
-}
-
-/// The first withdrawal after `report`; nullptr: there is none.
-const Report* withdrawal_of(const Exam& exam, const Report& report) {
-  const auto found = std::ranges::find_if(exam.reports, [&](const Report& later) {
-    return later.kind == ReportKind::withdrawal && later.version > report.version;
-  });
-  return found == exam.reports.end() ? nullptr : &*found;
-}
-
-PrintedStatus status_as_signed(const Exam& exam, const Report& report) {
-  const std::string version = " · " + version_label(report);
-  if (report.kind == ReportKind::preliminary) {
-    return {"PRÉLIMINAIRE", "PRÉLIMINAIRE", PrintedTone::caution, "COMPTE RENDU PRÉLIMINAIRE",
-            "Le compte rendu définitif suivra et pourra en différer."};
-  }
-  if (report.kind == ReportKind::withdrawal) {
-    return {"RETIRÉ" + version, "RETIRÉ", PrintedTone::danger, "COMPTE RENDU RETIRÉ",
-            "Ne tenez compte d’aucune version précédente de ce compte rendu."};
-  }
-  if (is_provisional(exam)) {
-    return {"PRÉLIMINAIRE", "PRÉLIMINAIRE", PrintedTone::caution, std::string(provisional_headline),
-            std::string(provisional_explanation)};
-  }
-  if (report.kind == ReportKind::addendum) {
-    return {"ADDENDUM" + version,
-            {},
-            PrintedTone::caution,
-            "COMPTE RENDU COMPLÉTÉ PAR UN ADDENDUM",
-            "Cette version remplace les précédentes. L’addendum figure en premier."};
-  }
-  if (before(exam, report).empty()) return {"DÉFINITIF" + version, {}, PrintedTone::plain, {}, {}};
-  return {"RECTIFICATIF" + version,
-          {},
-          PrintedTone::caution,
-          "COMPTE RENDU RECTIFICATIF",
-          "Cette version annule et remplace les précédentes."};
-}
-
-/// The same, unless a later version replaces, completes or withdraws `report`.
-PrintedStatus status_now(const Exam& exam, const Report& report) {
-  const ReportVersion newest = newest_version(exam);
-  if (newest <= report.version) return status_as_signed(exam, report);
-  const std::string refer = "Consultez la version " + std::to_string(newest.value) + ".";
-  if (withdrawal_of(exam, report) != nullptr || report.kind == ReportKind::withdrawal) {
-    return {"RETIRÉ · " + version_label(report), "RETIRÉ", PrintedTone::danger,
-            "COMPTE RENDU RETIRÉ : NE PAS UTILISER", "Ce compte rendu a été retiré. " + refer};
-  }
-  return {"REMPLACÉ · " + version_label(report), "REMPLACÉ", PrintedTone::danger,
-          "VERSION REMPLACÉE : NE PAS UTILISER", "Un compte rendu plus récent existe. " + refer};
-}
 
 using support::join_filled;
 
@@ -155,6 +95,7 @@ class Printer {
       signature(report_);
     } else {
       warnings();
+      region_notices();
       if (report_.kind == ReportKind::correction) corrected_passages();
       texts();
       details();
@@ -281,6 +222,25 @@ class Printer {
     }
   }
 
+  /// The first page may show only one region, with a normal conclusion.
+  void region_notices() {
+    std::string text = text_of(report_);
+    for (const Report* one : before(exam_, report_)) {
+      if (report_.kind == ReportKind::addendum && one->kind != report_.kind) text = text_of(*one);
+    }
+    if (const std::string_view line = hl7::incomplete_line(text); !line.empty()) {
+      const std::size_t stop = line.find(". ");
+      add(Printed::notice, line.substr(0, stop), line.substr(stop + 2), PrintedTone::danger);
+    }
+    std::vector<std::string> titles;
+    for (const RegionBlock& block : region_blocks(text)) {
+      if (!block.heading.empty()) titles.emplace_back(block.title());
+    }
+    if (titles.size() < 2) return;
+    add(Printed::notice, "COMPTE RENDU EN " + std::to_string(titles.size()) + " PARTIES",
+        support::join(titles, ", ") + ". Chaque conclusion ne vaut que pour sa partie.");
+  }
+
   void corrected_passages() {
     std::vector<hl7::VersionText> earlier;
     for (const Report* one : before(exam_, report_)) earlier.push_back({one->kind, text_of(*one)});
@@ -329,12 +289,26 @@ class Printer {
             {});
       }
       const std::string text = hl7::spelled(text_of(part), hl7::Repertoire::unicode);
-      for (const hl7::TypedSection& section : hl7::typed_sections_of(text)) {
-        add(section.is_conclusion ? Printed::conclusion : Printed::section, heading_of(section),
-            section.text);
+      const std::string_view notice = hl7::incomplete_line(text);
+      for (const RegionBlock& block : region_blocks(text)) {
+        if (!block.heading.empty() || block.text != notice) region(block);
       }
       signature(part);
       if (part.kind != ReportKind::addendum) return;
+    }
+  }
+
+  /// An ordinary report is one block without a heading.
+  void region(const RegionBlock& block) {
+    const std::string title(block.title());
+    if (!title.empty())
+      add(Printed::region, title, support::trim(block.heading.substr(title.size()), " -"));
+    for (const hl7::TypedSection& section : hl7::typed_sections_of(block.text)) {
+      if (section.is_conclusion) {
+        add(Printed::conclusion, join_filled({section.heading, title}, " · "), section.text);
+      } else {
+        add(Printed::section, heading_of(section), section.text);
+      }
     }
   }
 
@@ -343,9 +317,12 @@ class Printer {
     const bool is_of_job = signer.name.empty() && &report == &report_;
     const std::string& name = is_of_job ? job_.author : signer.name;
     const std::string& rpps = is_of_job ? job_.author_rpps : signer.number;
+    std::string colleagues;
+    for (const hl7::RegionAuthor& one : hl7::co_authors(text_of(report), {name, rpps}))
+      colleagues += "\nLecture partagée avec " + one.name;
     add(Printed::signature, name.empty() ? "Signataire absent de l’annuaire" : name,
         (rpps.empty() ? "RPPS non renseigné" : "RPPS " + rpps) + "\nSigné le " +
-            french_time(signed_at(report)) + " (heure locale)");
+            french_time(signed_at(report)) + " (heure locale)" + colleagues);
   }
 
   void details() {

@@ -7,7 +7,9 @@
 
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/reports/read_back.hpp"
+#include "messages/hl7/reports/split_report.hpp"
 #include "messages/hl7/text/charset.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/node/identities.hpp"
 
@@ -42,6 +44,71 @@ Report as_next_version(const Exam& exam, const FileReport& stored) {
 bool is_outdated(const Exam& exam, const FileReport& stored) {
   return std::ranges::count(exam.reports, report_of(stored), &Report::id) > 0 ||
          (!is_open(exam) && !std::holds_alternative<ReviseReport>(stored.report));
+}
+
+/// Each region of a split report has its own workstation's encoding, under a heading in UTF-8.
+std::string decoded_text(std::string_view text) {
+  const auto decoded = [](std::string_view part) {
+    return hl7::is_utf8(part) ? std::string(part) : hl7::decode_message(part, {}, '~', {}).text;
+  };
+  if (!hl7::is_split_report(text)) return decoded(text);
+  std::vector<std::string> regions;
+  for (const RegionBlock& block : region_blocks(text))
+    regions.push_back(support::join_filled({decoded(block.heading), decoded(block.text)}, "\n"));
+  return support::join_filled(std::move(regions), "\n\n");
+}
+
+/// The mark of a split report joins several findings with " ; ".
+bool includes_findings(const std::string& mark, const std::string& findings) {
+  return std::ranges::all_of(support::split(findings, ";"), [&](const std::string& finding) {
+    return std::ranges::any_of(support::split(mark, ";"), [&](const std::string& one) {
+      return support::trim(one) == support::trim(finding);
+    });
+  });
+}
+
+std::string mark_in_words(const std::string& mark) {
+  return mark == "CRITIQUE" ? "appelez le radiologue" : mark;
+}
+
+/// What `report` must recall of a preliminary report's mark; empty: nothing.
+std::string finding_to_recall(const Report& preliminary, const Report& report) {
+  const std::string& mark = preliminary.critical;
+  if (hl7::is_split_report(preliminary.text))
+    return includes_findings(report.critical, mark) ? "" : mark_in_words(mark);
+  std::string finding = mark == "CRITIQUE" ? text_of(preliminary) : mark;
+  std::ranges::replace(finding, '\n', ' ');
+  return finding == report.critical ? "" : finding;
+}
+
+/// The marks of preliminary reports that later ones have replaced. An opinion's or a held text's
+/// mark was in no report. Nothing after `report` counts, so that its message does not change.
+std::vector<std::string> replaced_marks(const Exam& exam, const Report& report) {
+  std::vector<std::string> marks;
+  for (const CriticalMark& mark : exam.critical_marks) {
+    const auto has_sent_it = [&](const TimelineItem& item) {
+      return is_event(item, EventKind::report_preliminary) && item.at == mark.at &&
+             item.index <= report.index;
+    };
+    const auto still_has_it = [&](const Report& one) {
+      return one.kind != ReportKind::late && one.version <= report.version &&
+             includes_findings(one.critical, mark.finding);
+    };
+    if (std::ranges::any_of(exam.timeline, has_sent_it) &&
+        std::ranges::none_of(exam.reports, still_has_it))
+      marks.push_back(mark.finding);
+  }
+  return marks;
+}
+
+/// Below level 12, only Exam::critical remains of a replaced preliminary report.
+bool has_unlisted_mark(const Exam& exam) {
+  const auto is_from_other_text = [](const TimelineItem& item) {
+    return is_event(item, EventKind::critical_raised);
+  };
+  return !exam.critical.empty() && exam.critical_marks.empty() &&
+         std::ranges::none_of(exam.timeline, is_from_other_text) &&
+         std::ranges::count(exam.reports, exam.critical, &Report::critical) == 0;
 }
 
 }  // namespace
@@ -94,7 +161,7 @@ std::string text_of(const Report& report) {
            "radiologue.)";
   }
   if (hl7::is_utf8(report.text)) return report.text;
-  return hl7::decode_message(report.text, {}, '~', {}).text +
+  return decoded_text(report.text) +
          "\n(Ce texte est arrivé dans un autre encodage que l'UTF-8 : il a été lu comme du "
          "Windows-1252.)";
 }
@@ -111,19 +178,15 @@ std::vector<std::string> preliminary_findings(const Exam& exam, const Report& re
   std::vector<std::string> out;
   const auto is_withdrawal = [](const Report* r) { return r->kind == ReportKind::withdrawal; };
   if (std::ranges::any_of(before(exam, report), is_withdrawal)) return out;
-  for (const Report& r : exam.reports) {
-    if (r.kind != ReportKind::preliminary || r.critical.empty()) continue;
-    std::string finding = r.critical == "CRITIQUE" ? text_of(r) : r.critical;
-    std::ranges::replace(finding, '\n', ' ');
-    if (finding != report.critical && std::ranges::find(out, finding) == out.end()) {
+  const auto add = [&](std::string finding) {
+    if (!finding.empty() && std::ranges::count(out, finding) == 0)
       out.push_back(std::move(finding));
-    }
+  };
+  for (const Report& r : exam.reports) {
+    if (r.kind == ReportKind::preliminary) add(finding_to_recall(r, report));
   }
-  // Of a preliminary report that a later one replaced, only the exam keeps the finding.
-  if (!exam.critical.empty() &&
-      std::ranges::count(exam.reports, exam.critical, &Report::critical) == 0) {
-    out.push_back(exam.critical == "CRITIQUE" ? "appelez le radiologue" : exam.critical);
-  }
+  for (const std::string& mark : replaced_marks(exam, report)) add(mark_in_words(mark));
+  if (has_unlisted_mark(exam)) add(mark_in_words(exam.critical));
   return out;
 }
 

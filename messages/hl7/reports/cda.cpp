@@ -272,14 +272,14 @@ class CdaWriter {
     return out;
   }
 
-  /// Only the reader's speciality is known: HL7 does not give that of the hospital's doctor.
+  /// Only the readers' speciality is known: HL7 does not give that of the hospital's doctor.
   void doctor(CdaElement entity, const Clinician& who) const {
     if (who.rpps.empty()) {
       entity.add("id", {{"nullFlavor", "UNK"}});
     } else {
       entity.add("id", {{"root", people_oid}, {"extension", "8" + who.rpps}});
     }
-    if (&who == &content_.reader) {
+    if (&who != &payload_.requester) {
       entity.add("code", {{"code", "G15_10/SM44"},
                           {"displayName", "Médecin - Radio-diagnostic (SM)"},
                           {"codeSystem", "1.2.250.1.213.1.1.4.5"}});
@@ -308,6 +308,7 @@ class CdaWriter {
     const bool has_responsible = feed_.cda_pdf && feed_.profile == FeedProfile::tlr &&
                                  !payload_.orc12.empty() && !payload_.requester.family.empty();
     author(root.add("author"), content_.reader);
+    for (const Clinician& colleague : content_.co_authors) author(root.add("author"), colleague);
     if (has_responsible) author(root.add("author"), payload_.requester);
     organisation(root.add("custodian").add("assignedCustodian"),
                  "representedCustodianOrganization");

@@ -3,6 +3,7 @@
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/reports/report_checks.hpp"
 #include "messages/hl7/reports/report_sections.hpp"
+#include "messages/hl7/reports/split_report.hpp"
 #include "messages/hl7/text/spelling.hpp"
 
 namespace vigie::hl7 {
@@ -31,11 +32,15 @@ bool is_rtf(std::string_view text) { return text.find("{\\rtf") != std::string_v
 
 Result<ReadBack> read_back(std::string_view sealed, Side side, std::string_view typed) {
   ReadBack out;
-  out.text = spelled(typed, repertoire_named(unsealed(sealed).repertoire));
+  const Repertoire repertoire = repertoire_named(unsealed(sealed).repertoire);
+  out.text = spelled(typed, repertoire);
   if (is_rtf(out.text)) return error_of(Errc::bad_value, Why::rich_text);
   out.is_altered = out.text != typed;
-  out.names_only_opposite_side = names_only_opposite_side(out.text, side);
-  out.has_empty_conclusion = is_conclusion_empty(out.text);
+  for (const std::string_view region : region_texts(typed)) {
+    const std::string text = spelled(region, repertoire);
+    out.names_only_opposite_side |= names_only_opposite_side(text, side);
+    out.has_empty_conclusion |= is_conclusion_empty(text);
+  }
   out.unfilled_fields = template_fields_in(typed);
   return out;
 }

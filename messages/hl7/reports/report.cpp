@@ -2,6 +2,7 @@
 
 #include <array>
 #include <string>
+#include <utility>
 
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/reports/cda.hpp"
@@ -9,6 +10,7 @@
 #include "messages/hl7/reports/report_charset.hpp"
 #include "messages/hl7/reports/report_order.hpp"
 #include "messages/hl7/reports/report_sections.hpp"
+#include "messages/hl7/reports/split_report.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/side_words.hpp"
 #include "messages/hl7/text/base64.hpp"
@@ -485,7 +487,11 @@ Result<std::string> build_report(std::string_view sealed, const ReportContent& c
     return opened.error();
   }
   const Charset charset = charset_for(*opened, feed);
-  ReportContent sent = with_texts_spelled(content, *opened, charset);
+  ReportContent sent = content;
+  // Spelling for an ASCII feed would make the regions' headings unrecognisable.
+  if (feed.sections && is_split_report(sent.text))
+    sent.sections = sections_of(spelled(sent.text, Repertoire::unicode));
+  sent = with_texts_spelled(std::move(sent), *opened, charset);
   const Side ordered = side_to_report(*opened, content);
   sent.side = history.misses_change ? Side::none : ordered;
   if (is_side_disputed(*opened) && !is_answer(content.event)) {

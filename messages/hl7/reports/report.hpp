@@ -74,7 +74,8 @@ struct ReportContent {
   std::string recourse;    ///< centre and phone, of refused
   std::string cda;         ///< document bytes; empty: made of `document`
   ReportDocument document;
-  std::string accession = {};  ///< for an order that has no OBR-18 to echo
+  std::string accession = {};              ///< for an order that has no OBR-18 to echo
+  std::vector<Clinician> co_authors = {};  ///< of a split report, besides `reader`
 };
 
 /// The events before and after a report that an ORU mentions in addition to its text.

@@ -5,9 +5,12 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <iterator>
 #include <span>
+#include <utility>
 
 #include "messages/hl7/reports/report_sections.hpp"
+#include "messages/hl7/reports/split_report.hpp"
 #include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
@@ -73,15 +76,55 @@ std::vector<ComparedText> compared_sentences(const std::vector<TypedSection>& se
   return out;
 }
 
-std::vector<ComparedText> sentences_in_force(const std::vector<VersionText>& versions,
-                                             bool has_addenda_first) {
-  std::vector<ComparedText> out;
-  for (std::size_t i = versions.size(); i-- > 0 && versions[i].kind != ReportKind::withdrawal;) {
-    const auto more = compared_sentences(typed_sections_of(versions[i].text));
-    out.insert(has_addenda_first ? out.end() : out.begin(), more.begin(), more.end());
-    if (versions[i].kind != ReportKind::addendum) break;
+/// Regions are compared one by one. An ordinary report has one.
+struct ComparedRegion {
+  std::string_view title;
+  std::vector<TypedSection> before = {}, after = {};
+};
+
+void add_regions(std::vector<ComparedRegion>& regions, std::string_view text,
+                 std::vector<TypedSection> ComparedRegion::* side) {
+  const std::string_view notice = incomplete_line(text);
+  for (const RegionBlock& block : region_blocks(text)) {
+    if (block.text == notice) continue;
+    const std::string_view title = block.heading.empty() ? other_regions_title : block.title();
+    auto region = std::ranges::find(regions, title, &ComparedRegion::title);
+    if (region == regions.end()) region = regions.insert(region, ComparedRegion{title});
+    std::ranges::move(typed_sections_of(block.text), std::back_inserter((*region).*side));
   }
-  return out;
+}
+
+/// How many of the addendum's words the region has under an addendum's heading.
+std::ptrdiff_t kept_words(const ComparedRegion& region, const std::vector<std::string>& words) {
+  std::string kept;
+  for (const TypedSection& section : region.after) {
+    if (section.is_addendum || !kept.empty()) kept += ' ' + section.text;
+  }
+  return std::ranges::count_if(
+      words, [&](const std::string& word) { return kept.find(word) != kept.npos; });
+}
+
+/// Puts an addendum where the correction has it, so that it does not count as moved.
+void place_addendum(std::vector<ComparedRegion>& regions, std::string_view text) {
+  constexpr std::size_t sample_bytes = 1000;
+  const auto words = support::split(text.substr(0, sample_bytes), " \t\r\n");
+  ComparedRegion& region = *std::ranges::max_element(
+      regions, {}, [&](const ComparedRegion& one) { return kept_words(one, words); });
+  // A correction starts with the addenda in the console, and ends with them on the board.
+  const bool is_first = !region.after.empty() && region.after.front().is_addendum;
+  const std::vector<TypedSection> added = typed_sections_of(text);
+  region.before.insert(is_first ? region.before.begin() : region.before.end(), added.begin(),
+                       added.end());
+}
+
+/// The newest whole text and its addenda.
+std::vector<const VersionText*> versions_in_force(const std::vector<VersionText>& versions) {
+  std::vector<const VersionText*> in_force;
+  for (const VersionText& version : versions) {
+    if (version.kind != ReportKind::addendum) in_force.clear();
+    if (version.kind != ReportKind::withdrawal) in_force.push_back(&version);
+  }
+  return in_force;
 }
 
 /// The words of the changed sentences from `at` on. Moves `at` past the next unchanged sentence.
@@ -109,15 +152,8 @@ std::vector<TextRun> text_runs(ComparedTexts words) {
   return runs;
 }
 
-}  // namespace
-
-std::vector<ChangedPassage> changed_passages(const std::vector<VersionText>& earlier,
-                                             std::string_view corrected) {
-  const std::vector<TypedSection> sections = typed_sections_of(corrected);
-  // A correction starts with the addenda in the console, and ends with them on the board.
-  auto before = sentences_in_force(earlier, !sections.empty() && sections.front().is_addendum);
-  if (before.empty()) return {};
-  auto after = compared_sentences(sections);
+std::vector<ChangedPassage> changes_in(const ComparedRegion& region) {
+  auto before = compared_sentences(region.before), after = compared_sentences(region.after);
   keep_common(before, after);
   std::vector<ChangedPassage> passages;
   for (std::size_t i = 0, j = 0; i < before.size() || j < after.size();) {
@@ -126,6 +162,27 @@ std::vector<ChangedPassage> changed_passages(const std::vector<VersionText>& ear
     keep_common(removed, added);
     passages.push_back(
         {(added.empty() ? removed : added).front().heading, text_runs(removed), text_runs(added)});
+  }
+  return passages;
+}
+
+}  // namespace
+
+std::vector<ChangedPassage> changed_passages(const std::vector<VersionText>& earlier,
+                                             std::string_view corrected) {
+  const std::vector<const VersionText*> in_force = versions_in_force(earlier);
+  if (in_force.empty()) return {};
+  std::vector<ComparedRegion> regions = {{other_regions_title}};
+  add_regions(regions, corrected, &ComparedRegion::after);
+  add_regions(regions, in_force.front()->text, &ComparedRegion::before);
+  for (std::size_t i = 1; i < in_force.size(); ++i) place_addendum(regions, in_force[i]->text);
+  std::vector<ChangedPassage> passages;
+  for (const ComparedRegion& region : regions) {
+    const std::string title(regions.size() > 1 ? region.title : "");
+    for (ChangedPassage& passage : changes_in(region)) {
+      passage.heading = support::join_filled({title, passage.heading}, " · ");
+      passages.push_back(std::move(passage));
+    }
   }
   return passages;
 }

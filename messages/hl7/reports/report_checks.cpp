@@ -10,6 +10,7 @@
 #include "messages/clinical/lexicon.hpp"
 #include "messages/hl7/reports/report_sections.hpp"
 #include "messages/hl7/reports/report_statements.hpp"
+#include "messages/hl7/reports/split_report.hpp"
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/hl7/terms/side_words.hpp"
 
@@ -261,13 +262,7 @@ bool contradicts_normal(const Statement& sign, const Words& conclusion) {
          shared(stems_of(conclusion), stems_of(sign.words)) > 0;
 }
 
-}  // namespace
-}  // namespace statements
-
-std::string finding_under_normal_conclusion(std::string_view report,
-                                            const std::vector<std::string>& starts) {
-  using namespace statements;
-  const ReportBody body = body_of(report);
+std::string contradicted_finding(const ReportBody& body, const std::vector<ReportBody>& starts) {
   const Statements findings = assertions_in(body.findings);
   const Statements concluded = assertions_in(body.conclusion);
   const bool is_normal = !concluded.empty() && concluded.front().meaning == Meaning::normal &&
@@ -275,8 +270,7 @@ std::string finding_under_normal_conclusion(std::string_view report,
   const bool denies_signs = is_normal && !names_diagnosis(concluded.front(), findings);
   const Words whole = clinical::tokens_of(body.conclusion.substr(0, 1000));
   std::string standard;
-  for (const std::string& start : starts) {
-    const ReportBody begun = body_of(start);
+  for (const ReportBody& begun : starts) {
     if (normalised(begun.conclusion) == normalised(body.conclusion)) standard += begun.findings;
   }
   const Statements before = assertions_in(standard);
@@ -292,13 +286,31 @@ std::string finding_under_normal_conclusion(std::string_view report,
   return {};
 }
 
+}  // namespace
+}  // namespace statements
+
+std::string finding_under_normal_conclusion(std::string_view report,
+                                            const std::vector<std::string>& starts) {
+  std::vector<ReportBody> begun;
+  for (const std::string& start : starts) {
+    for (const std::string_view region : region_texts(start)) begun.push_back(body_of(region));
+  }
+  for (const std::string_view region : region_texts(report)) {
+    std::string finding = statements::contradicted_finding(body_of(region), begun);
+    if (!finding.empty()) return finding;
+  }
+  return {};
+}
+
 std::optional<SideConflict> side_conflict_in(std::string_view report) {
   using namespace statements;
-  const ReportBody body = body_of(report);
-  const auto findings = mentions_in(body.findings), conclusion = mentions_in(body.conclusion);
-  for (const auto& stated : conclusion) {
-    if (const auto* found = contradiction_of(stated, findings, conclusion)) {
-      return SideConflict{found->passage, stated.passage};
+  for (const std::string_view region : region_texts(report)) {
+    const ReportBody body = body_of(region);
+    const auto findings = mentions_in(body.findings), conclusion = mentions_in(body.conclusion);
+    for (const auto& stated : conclusion) {
+      if (const auto* found = contradiction_of(stated, findings, conclusion)) {
+        return SideConflict{found->passage, stated.passage};
+      }
     }
   }
   return std::nullopt;

@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <cstddef>
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
 
 #include "messages/clinical/lexicon.hpp"
+#include "messages/hl7/reports/split_report.hpp"
 #include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
@@ -163,9 +165,7 @@ void add_typed_sections(std::vector<TypedSection>& out, std::string_view addendu
   }
 }
 
-}  // namespace
-
-std::vector<ReportSection> sections_of(std::string_view text) {
+std::vector<ReportSection> sections_of_region(std::string_view text) {
   std::vector<ReportSection> out;
   const std::vector<Heading> headings = headings_in(text);
   if (headings.empty()) {
@@ -181,10 +181,50 @@ std::vector<ReportSection> sections_of(std::string_view text) {
   return out;
 }
 
+/// The text of all sections of that kind.
+std::string section_text(const std::vector<ReportSection>& sections, const SectionKind& kind) {
+  std::vector<std::string> texts;
+  for (const ReportSection& section : sections) {
+    if (section.code == kind.code) texts.push_back(section.text);
+  }
+  return support::join(texts, "\n");
+}
+
+/// What a region contributes to the section of that kind. Its conclusion is its whole text if it
+/// has none, and always includes its addenda.
+std::string region_share(std::string_view text, const SectionKind& kind) {
+  const std::size_t addenda = std::min(text.find("\n\nADDENDUM"), text.size());
+  std::string share = section_text(sections_of_region(text.substr(0, addenda)), kind);
+  if (&kind != &conclusion) return share;
+  return share.empty() ? std::string(text) : share.append(text.substr(addenda));
+}
+
+std::vector<ReportSection> sections_of_split(std::string_view text) {
+  std::vector<ReportSection> out;
+  const std::vector<RegionBlock> blocks = region_blocks(text);
+  for (const SectionKind* kind : {&whole_report, &indication, &technique, &results, &conclusion}) {
+    std::string joined;
+    if (kind == &whole_report) joined = blocks.front().text;
+    if (kind == &conclusion) joined = incomplete_line(text);
+    for (const RegionBlock& block : std::span(blocks).subspan(1)) {
+      const std::string share = region_share(block.text, *kind);
+      if (!share.empty()) joined.append("\n\n").append(block.heading).append("\n").append(share);
+    }
+    add_section(out, *kind, joined);
+  }
+  return out;
+}
+
+}  // namespace
+
+std::vector<ReportSection> sections_of(std::string_view text) {
+  return is_split_report(text) ? sections_of_split(text) : sections_of_region(text);
+}
+
 ReportBody body_of(std::string_view text) {
   ReportBody out;
   std::string opening, unheaded;
-  for (const ReportSection& section : sections_of(text)) {
+  for (const ReportSection& section : sections_of_region(text)) {
     const std::string lines = section.text + '\n';
     if (section.code == whole_report.code) opening = lines;
     if (section.code == results.code) out.findings += lines;
@@ -217,6 +257,13 @@ std::vector<TypedSection> typed_sections_of(std::string_view text) {
   }
   add_typed_sections(out, addendum, text.substr(begin));
   return out;
+}
+
+bool has_conclusion(const std::vector<TypedSection>& sections) {
+  const auto addendum = std::ranges::find_if(sections, &TypedSection::is_addendum);
+  return std::any_of(sections.begin(), addendum, [](const TypedSection& one) {
+    return one.is_conclusion && !one.text.empty();
+  });
 }
 
 bool is_conclusion_empty(std::string_view text) {

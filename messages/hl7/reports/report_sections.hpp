@@ -13,6 +13,9 @@ namespace vigie::hl7 {
 /// Each cuts once; what comes again is text, so that a report of two examinations stays in order.
 /// A qualified heading, "CONCLUSION (gauche) :", cuts too and stays in its section's text.
 /// What stands before the first heading is the report's own; a text without any is all results.
+///
+/// A split report has one section of each kind, in which each region stands under its heading line.
+/// Its conclusion covers every region, because some systems show nothing else.
 std::vector<ReportSection> sections_of(std::string_view text);
 
 /// Without indication and technique, which repeat the order. Findings that have no heading follow
@@ -31,7 +34,11 @@ struct TypedSection {
 };
 /// The same cuts as sections_of(), for printing: no word is replaced, added or left out.
 /// A line such as "ADDENDUM DU 28/12/2026 04:41 :", which a correction keeps, cuts too.
+/// Pass a split report one region at a time, as to body_of() and is_conclusion_empty().
 std::vector<TypedSection> typed_sections_of(std::string_view text);
+
+/// An empty conclusion, or that of an addendum, does not count.
+bool has_conclusion(const std::vector<TypedSection>& sections);
 
 /// No letter or digit follows the conclusion's heading, or the text has none at all. A report
 /// without that heading is not judged.

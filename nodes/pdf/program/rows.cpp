@@ -33,7 +33,8 @@ class RowWriter {
   explicit RowWriter(Typesetter& type) : type_(type) {}
   Rows take() { return std::move(rows_); }
 
-  void space(double height) { rows_.push_back({height}); }
+  /// A page does not end between a region's title and its text.
+  void space(double height) { rows_.push_back({height, rows_.size() == region_text_begin_}); }
   void rule(double height, Colour colour) {
     rows_.push_back({height, true, {{0, text_width, colour}}});
   }
@@ -90,6 +91,17 @@ class RowWriter {
     rule(0.6, hairline);
     space(4);
     keep_from(begin, rows_.size());
+  }
+
+  void region(const PrintedItem& item) {
+    space(16);
+    const std::size_t begin = rows_.size();
+    append(column(item.label, {12, true, accent}, 0, text_width));
+    append(column(item.text, value_style, 0, text_width));
+    space(3);
+    rule(1.2, accent);
+    keep_from(begin, rows_.size());
+    region_text_begin_ = rows_.size();
   }
 
   void section(const PrintedItem& item) {
@@ -242,6 +254,7 @@ class RowWriter {
 
   Typesetter& type_;
   Rows rows_;
+  std::size_t region_text_begin_ = 0;
 };
 
 }  // namespace
@@ -254,6 +267,7 @@ Rows content_rows(const PrintedReport& report, Typesetter& type) {
   for (const PrintedItem& item : report.items) {
     if (item.part == Part::notice) out.notice(item);
     if (item.part == Part::divider) out.divider(item);
+    if (item.part == Part::region) out.region(item);
     if (item.part == Part::section) out.section(item);
     if (item.part == Part::conclusion) out.conclusion(item);
     if (item.part == Part::change) out.change(item);

@@ -1,29 +1,22 @@
-"""The report as a PDF, from a real node's CDA and from a real board, read back with Poppler.
-
-With VIGIE_CDA_SCHEMA=FOLDER, which holds the ANS's CDA_extended.xsd, each CDA is also validated.
-With VIGIE_DOCUMENTS=FOLDER, the documents are kept there.
-"""
+"""The report as a PDF, from a real node's CDA and from a real board, read back with Poppler."""
 import base64
 import os
 import re
 import shlex
 import shutil
-import subprocess
 import urllib.error
-import warnings
 from pathlib import Path
-from xml.etree import ElementTree
 
 import pytest
 
 from federation import AUDITOR, wait_until
 from federation.board import Board, Refused
 from hospitals import messages
+from support.hl7.documents import NAMESPACES, document_of, keep, pages_of, run
 from support.hl7.reports import FEED, TIMEOUT, Guard, observations, text_of
 
 READER, OTHER_READER, TECHNOLOGIST = "101", "103", "301"
 SUPPORT, HOSPITAL, OTHER_HOSPITAL = "402", "501", "502"
-NAMESPACES = {"": "urn:hl7-org:v3"}
 VIEWER = "https://images.example.org/IHEInvokeImageDisplay?requestType=STUDY&studyUID=2.25.77"
 PATIENT = ("PID|1||P7^^^CHGAP^PI~271030512345678^^^INS&1.2.250.1.213.1.4.8&ISO^INS||ROUX^Anaïs^^^^^L||"
            "19710305|F|||^^^^^^BDL^^05061" + "|" * 21 + "VALI")
@@ -39,21 +32,6 @@ DONE = messages.message(
     "OBX|2|TX|APPAREIL_IMAGERIE|1.1|Scanner des urgences", "OBX|3|NM|113813^DLP^DCM||310|mGy.cm",
     "IPC|N1^^1.2.250.1.999.2^ISO||2.25.77")
 REPORT = "Technique : hélice sans injection. Résultats : enfoncement de 6 mm. Conclusion : fracture gauche."
-
-
-def run(*command, data):
-    return subprocess.run(command, input=data, capture_output=True, check=True, timeout=TIMEOUT).stdout
-
-
-def pages_of(pdf):
-    """The text of each page, on one line."""
-    pages = run("pdftotext", "-raw", "-", "-", data=pdf).decode().split("\f")[:-1]
-    return [" ".join(page.split()) for page in pages]
-
-
-def keep(name, data):
-    if os.environ.get("VIGIE_DOCUMENTS"):
-        Path(os.environ["VIGIE_DOCUMENTS"], name).write_bytes(data)
 
 
 class Documents(Guard):
@@ -93,15 +71,8 @@ class Documents(Guard):
 
     def received(self, count):
         """@return The CDA of the hospital's `count`-th message, and its body."""
-        (document,) = observations(self.hospital.about("D1", count)[count - 1], "ED")
-        xml = base64.b64decode(str(document[5]).rpartition("^")[2])
-        keep(f"{self._testMethodName[5:20]}-{count}.xml", xml)
-        if folder := os.environ.get("VIGIE_CDA_SCHEMA"):
-            run("xmllint", "--noout", "--nonet", "--schema", f"{folder}/CDA_extended.xsd", "-", data=xml)
-        else:  # pytest would report the whole case as skipped if a subtest were
-            warnings.warn("VIGIE_CDA_SCHEMA is not set: the CDA is not validated against its schema")
-        cda = ElementTree.fromstring(xml)
-        return cda, base64.b64decode(cda.find("component/nonXMLBody/text", NAMESPACES).text)
+        message = self.hospital.about("D1", count)[count - 1]
+        return document_of(message, f"{self._testMethodName[5:20]}-{count}.xml")
 
     @pytest.mark.short
     def test_the_cda_has_the_pdf_that_the_board_serves_and_old_versions_are_marked(self):

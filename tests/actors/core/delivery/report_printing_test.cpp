@@ -94,6 +94,42 @@ TEST_F(Printing, EveryVersionSaysWhatItIsNow) {
   EXPECT_EQ(print(1, PrintedAs::signed_version), published) << "a resend is the same document";
 }
 
+TEST_F(Printing, RecallsOnlyTheMarksThatAPreliminaryReportCarried) {
+  Exam& exam = order.record;
+  const auto mark = [&](const char* finding, EventKind event, std::uint32_t entry) {
+    exam.critical = finding;
+    exam.critical_marks.push_back({finding, {}, {}, {}, LogIndex{entry}, FedTime{entry}});
+    exam.timeline.push_back(
+        {LogIndex{entry}, FedTime{entry}, {}, {}, static_cast<std::uint8_t>(event)});
+  };
+  mark("REMPLACÉ", EventKind::report_preliminary, 1);
+  mark("AVIS", EventKind::critical_raised, 2);
+  mark("CRITIQUE", EventKind::report_preliminary, 10);
+  sign(ReportKind::preliminary, "RÉGION THORAX - LECTURE : Dr Paul GRIS\na", 2, "CRITIQUE");
+  sign(ReportKind::final_, "b", 1, "HSD ; CRITIQUE");
+  EXPECT_EQ(preliminary_findings(exam, exam.reports[1]), std::vector<std::string>{"REMPLACÉ"});
+  const PrintedReport published = print(1, PrintedAs::signed_version);
+  mark("SECOND AVIS", EventKind::critical_raised, 25);
+  sign(ReportKind::correction, "c", 1, "REMPLACÉ");
+  EXPECT_EQ(print(1, PrintedAs::signed_version), published);
+  EXPECT_EQ(preliminary_findings(exam, exam.reports[2]),
+            std::vector<std::string>{"appelez le radiologue"});
+}
+
+TEST_F(Printing, AnAddendumToASplitReportStillListsItsRegions) {
+  sign(ReportKind::final_, "AUTRES RÉGIONS - LECTURE : A\na\n\nRÉGION COU - LECTURE : B\nb");
+  sign(ReportKind::addendum, "c");
+  EXPECT_NE(encode_printed(print(2)).find("COMPTE RENDU EN 2 PARTIES"), std::string::npos);
+}
+
+TEST_F(Printing, ARegionInAnotherEncodingLeavesTheOthersReadable) {
+  sign(ReportKind::final_,
+       "AUTRES RÉGIONS - LECTURE : Dr Iris NOIR\nCONCLUSION : Crâne normal.\n\n"
+       "RÉGION THORAX - LECTURE : Dr Paul GRIS\nH\xE9mothorax.");
+  EXPECT_TRUE(body(1).starts_with("CONCLUSION · AUTRES RÉGIONS|Crâne normal.\n|Hémothorax."))
+      << body(1);
+}
+
 TEST_F(Printing, ALateTextOrAMissingVersionIsNotPrinted) {
   sign(ReportKind::late, "a");
   for (const ReportVersion version : {ReportVersion{0}, ReportVersion{1}}) {
