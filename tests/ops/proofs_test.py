@@ -40,7 +40,7 @@ def rows(page):
     """Cells of each row of a page's tables, but for headers."""
     for line in read(os.path.join(ROOT, "ops", "docs", page)).splitlines():
         cells = [cell.strip() for cell in line.split("|")[1:-1]]
-        if cells and not re.match(r"---|Id$|No\.$|Input$", cells[0]):
+        if cells and not re.match(r"---|Id$|No\.$|Input$|Hazard$", cells[0]):
             yield cells
 
 
@@ -71,6 +71,9 @@ class Proofs(unittest.TestCase):
 
     def test_bad_input(self):
         self.assertGreater(len(self.check("bad-input.md")), 50)
+
+    def test_safety(self) -> None:
+        self.assertGreater(len(self.check("safety.md")), 10)
 
     def test_replication(self) -> None:
         names = set(NAME.findall(read(os.path.join(ROOT, "ops", "docs", "replication.md"))))
