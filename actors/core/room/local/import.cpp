@@ -14,6 +14,7 @@
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/notices.hpp"
 
+#include "actors/core/room/rules/shared_readings.hpp"
 #include "actors/core/room/rules/twins.hpp"
 
 namespace vigie::room {
@@ -151,18 +152,32 @@ ExamId create_child(Context& ctx, const Arrival& arrival) {
   return id;
 }
 
+/// Only a parked text gives a closed exam a task, so each unsettled mark needs one.
+void add_open_marks(const Exam& local, std::vector<Report>& texts) {
+  for (const CriticalMark& mark : local.critical_marks) {
+    if (is_settled(local, mark)) continue;
+    const auto marked = std::ranges::find_if(texts, [&](const Report& text) {
+      return text.critical == mark.finding && hash_of(text.text) == mark.text;
+    });
+    if (marked != texts.end() && marked->kind != ReportKind::preliminary && !marked->settled)
+      continue;
+    Report report;
+    report.id = {hash_canonical(local.id, mark.text, mark.finding).low | 1};
+    report.kind = ReportKind::late;
+    report.author = mark.author;
+    report.at = mark.at;
+    report.text = marked == texts.end() ? mark.finding : marked->text;
+    report.critical = mark.finding;
+    texts.push_back(std::move(report));
+  }
+}
+
 void park_new_reports(Context& ctx, ExamId closed, const Arrival& arrival) {
   std::vector<Report> texts = arrival.exam.reports;
   for (const Report& held : arrival.exam.held_texts)
     texts.emplace_back(held).kind = ReportKind::late;
+  add_open_marks(arrival.exam, texts);
   for (Report& report : texts) {
-    const bool has_open_mark = !report.critical.empty() &&
-                               has(arrival.exam.flags, ExamFlag::critical) &&
-                               levels::raises_every_mark(ctx.level());
-    if (has_open_mark && !is_version(report.kind)) {
-      report.kind = ReportKind::late;
-      report.settled = false;
-    }
     const bool is_signed = report.kind != ReportKind::preliminary && !report.settled;
     if (!is_signed || arrival.has_brought(report.id)) continue;
     const Session* author = ctx.state.session_of(report.author, Role::reader);

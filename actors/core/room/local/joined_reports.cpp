@@ -127,6 +127,16 @@ void store_as_late_report(Context& ctx, Exam& exam, const Exam& local, Report re
   }
 }
 
+void join_late_reports(Context& ctx, Exam& exam, const Exam& local) {
+  for (Report report : local.reports) {
+    const bool is_known = std::ranges::count(exam.reports, report.id, &Report::id) > 0 ||
+                          ctx.state.parked().find(report.id);
+    if (report.kind != ReportKind::late || is_known) continue;
+    report.index = ctx.index;
+    store_as_late_report(ctx, exam, local, std::move(report));
+  }
+}
+
 /// The hospital has acknowledged the critical result in the local room.
 void join_report_acks(Context& ctx, Exam& exam, const Exam& local) {
   const bool is_acked = !local.critical.empty() && !has(local.flags, ExamFlag::critical);
@@ -147,6 +157,7 @@ void join_reports(Context& ctx, Exam& exam, const Arrival& arrival) {
   const Exam& local = arrival.exam;
   if (exam.purpose == Purpose::replacement && is_final(local.state)) {
     if (is_open(exam)) cancel_exam(ctx, exam, "parent");  // its text comes with its parent
+    if (levels::tracks_answers(ctx.level())) join_late_reports(ctx, exam, local);
     return;
   }
   join_marks(ctx, exam, local);
