@@ -6,7 +6,7 @@ import pytest
 from federation.board import Refused
 from support.reading.kit import COLLEAGUE, NAMES, RESIDENT, SENIOR, Workstations, add_readers
 from support.reading.rig import TIMEOUT, until
-from support.staff import DUTY_HEAD, REQUESTER
+from support.staff import DUTY_HEAD, REQUESTER, TECHNOLOGIST
 
 pytestmark = [pytest.mark.represented_by("e2e/reader_library"), pytest.mark.waits,
               pytest.mark.federation("lyon", relax_any="1 s")]
@@ -208,9 +208,12 @@ def test_the_page_and_the_libraries_show_and_ask_the_same(workstations, scanned,
     assert all(fact in shown for fact in ("Vois-tu un trait", "Premier regard", "pneumencephalie"))
     colleague.answers("sign Trait longitudinal.")
     staff.do(REQUESTER, "post_message", exam, message="1", to="reader", text="Otorragie abondante")
+    for count in (20, 40):
+        staff.do(TECHNOLOGIST, "images_progress", exam, received=count)
     text = "Rocher droit : trait de [taille]."
     shown, asked = author.call("details"), questions(author, text)
-    assert list(asked) == ["colleague_answer", "opposite_side", "unfilled_field", "unread_message"]
+    assert list(asked) == ["colleague_answer", "opposite_side", "unfilled_field", "unread_message",
+                           "images_changed"]
     author.kill()
     author = workstations.start("python", SENIOR)
     assert (take(author), questions(author, text)) == (shown, asked)

@@ -148,6 +148,16 @@ TEST_F(TwoRooms, ReaderWithASharedExamGetsNoLocalOneUntilTheySign) {
   EXPECT_EQ(shown(), local_exam);
 }
 
+TEST_F(TwoRooms, ReaderWhoseReportWaitsForAColleagueGetsALocalExam) {
+  take(in_shared, EventKind::read_accepted, shared_exam);
+  shared_.is_submitted = true;
+  rooms_.take_state(in_shared, shared_, false);
+  cut();
+  EXPECT_EQ(sync(in_local), ReaderMode::free);
+  EXPECT_TRUE(take(in_local, EventKind::read_offered, local_exam));
+  EXPECT_EQ(shown(), local_exam);
+}
+
 TEST_F(TwoRooms, RefusedSignatureBringsTheSharedExamBack) {
   take(in_shared, EventKind::read_accepted, shared_exam);
   cut();
