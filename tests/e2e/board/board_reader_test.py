@@ -350,7 +350,7 @@ class ReaderScreen(ReaderRig):
         page.reads("transmise au demandeur")
         self.api(COLLEAGUE).do("set_reader", mode="away")
         self.enter(READER)
-        page.reads_in("opinions", "Thrombose du sinus ?", "Sinus perméable.", "lecteur neuro Bordeaux")
+        page.reads_in("new-answers", "Thrombose du sinus ?", "Sinus perméable.", "lecteur neuro Bordeaux")
         page.snapshot("opinion-answered")
 
     @pytest.mark.short

@@ -678,9 +678,10 @@ class Screens(EndToEnd):
         self.browser.type("Question", "Fracture du rocher ?" + CTRL_ENTER)
         self.reads("Votre question : Fracture du rocher ?", ".hospital-list tr")
         self.sign(SECOND_READER, "Oui, à gauche.")
-        self.reads("Oui, à gauche.", "[data-region=second]")
-        self.reads("Fracture du rocher ?", "[data-region=second]")
+        self.reads("Oui, à gauche.", "[data-region=instruction]")
+        self.reads("Fracture du rocher ?", "[data-region=instruction]")
         self.check_wording("hospital-second-reading")
+        self.press("Compris")
 
     def test_the_duty_head_sees_what_a_reader_phoned_before_taking_the_exam_and_when_comparing(self):
         exam = self.ready("MOREL")
