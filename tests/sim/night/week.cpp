@@ -169,13 +169,19 @@ class Journey {
     if (habit_ == VitalHabit::first_result)
       while_reading(std::max(in_time, assumed::first_result_min), [this] { tell_first_result(); });
     if (habit_ == VitalHabit::defer)
-      while_reading(std::max(in_time, assumed::reaction.low),
-                    [this] { attention_->defer(exam().reader, "report"); });
+      while_reading(std::max(in_time, assumed::reaction.low), [this] { defer_report(); });
   }
 
   void tell_first_result() {
     counts_.add(Counted::reader_actions, "p0 first result", cohort(), id_, room_.now());
     room_.send(exam().reader, TellResult{id_, "doctor", "first result"});
+  }
+
+  /// The room refuses a second deferral.
+  void defer_report() {
+    attention_->defer(exam().reader, "report");
+    while_reading(1_min * assumed::deferral_minutes[Urgency::p0] - assumed::margin,
+                  [this] { tell_first_result(); });
   }
 
   void want_images() {

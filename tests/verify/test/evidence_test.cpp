@@ -527,7 +527,8 @@ TEST(Children, ASplitReportHasOnlyLinesThatWereSigned) {
   const std::string start =
       "AUTRES RÉGIONS - LECTURE : Ana\n" + Night::text + "\n\nRÉGION THORAX - LECTURE : Bob\n";
   night.reports["0003.hl7"] = night.hl7("C", "ID-3", start + "rate rompue");
-  EXPECT_TRUE(night.check().ok()) << to_text(night.check());
+  // This history asks for the region after the signature, so only its texts are judged.
+  EXPECT_FALSE(night.check().has("report_text")) << to_text(night.check());
   night.reports["0003.hl7"] = night.hl7("C", "ID-3", start + "rate normale");
   EXPECT_TRUE(night.check().has("report_text"));
 }
