@@ -7,6 +7,7 @@
 #include <set>
 #include <vector>
 
+#include "config/settings/coverage_check.hpp"
 #include "config/settings/directory_source.hpp"
 #include "config/settings/roster_check.hpp"
 #include "config/settings/values.hpp"
@@ -61,7 +62,10 @@ class DirectoryChecker {
     if (s_.keys.is_sound && today_) check_keys_dates();
     collect_modalities();
     if (centres && s_.groups.is_sound) check_groups();
-    if (centres && s_.groups.is_sound && s_.agreements.is_sound) check_agreements_are_served();
+    if (centres && s_.groups.is_sound && s_.agreements.is_sound) {
+      check_agreements_are_served();
+      check_coverage(s_, today_, warnings_);
+    }
     if (s_.groups.is_sound && s_.agreements.is_sound) check_pools();
     if (s_.agreements.is_sound) check_terms();
     const bool places = s_.areas.is_sound && s_.entities.is_sound && s_.establishments.is_sound;

@@ -101,6 +101,28 @@ TEST_F(DirectoryCheckFile, WarnsOfNumbersThatWereMistyped) {
                   "38: person[1].rpps: got \"99900000012\", whose check digit is wrong"}));
 }
 
+TEST_F(DirectoryCheckFile, WarnsOfEachKindOfExamWithoutAnAutonomousReader) {
+  const auto gaps = [&](const std::string& limit, const std::string& more = {}) {
+    const auto found =
+        check(replaced(checked_base, "] }]", "], " + limit + " }" + more + ']') + its_key);
+    EXPECT_FALSE(found.problems.any()) << found.problems.error().what;
+    return said(found.warnings);
+  };
+  const std::string got = "32: agreement[1].modalities: got ", adults = R"(ages = ["adult"])";
+  const std::string nobody = ", which nobody in its groups may read";
+  EXPECT_EQ(gaps(adults), Said{got + "CT/MR (any region, age unknown/child/infant)" + nobody});
+  EXPECT_EQ(gaps(R"(regions = ["head", "neck", "chest", "abdomen_pelvis", "limb"])",
+                 R"(, { modalities = ["CT"] })"),
+            Said{got + "MR (region unknown/spine/whole_body, any age)" + nobody});
+  EXPECT_EQ(gaps(R"(status = "supervised")"),
+            Said{got + "CT/MR (any region, any age), which only supervised readers cover, so "
+                       "nobody may review it"});
+  EXPECT_EQ(gaps(adults, R"(, { modalities = ["CT", "MR"], status = "trainee" })"),
+            Said{got + "CT/MR (any region, age unknown/child/infant), which only trainees cover, "
+                       "so nobody may read it"});
+  EXPECT_EQ(gaps(adults, R"(, { modalities = ["CT", "MR"] })"), Said{});
+}
+
 TEST_F(DirectoryCheckFile, ThatIsNotThereIsAnError) {
   const auto found = check_directory(folder.path() / "none.toml");
   ASSERT_FALSE(found);
@@ -304,7 +326,7 @@ TEST_F(DirectoryCheckFile, WhatHasEndedIsAWarning) {
     return said(found->warnings).size();
   };
   EXPECT_EQ(on(20'512), 0u) << "2026-02-28";
-  EXPECT_EQ(on(20'513), 2u) << "2026-03-01";
+  EXPECT_EQ(on(20'513), 3u) << "2026-03-01: the agreement has lost its only reader too";
 }
 
 /// From six in the evening, thirteen hours.
