@@ -3,6 +3,7 @@ import contextlib
 import os
 import random
 import unittest
+from pathlib import Path
 
 import pytest
 
@@ -14,6 +15,7 @@ from support.clock import Clock
 from support.nodes import Nodes
 from support.ris import Ris
 from support.staff import Staff
+from support.terminal import Screen
 
 
 def pytest_configure():
@@ -82,6 +84,19 @@ def staff(board):
 def ris(federation):
     with Ris(federation) as made:
         yield made
+
+
+@pytest.fixture
+def console(federation):
+    """console(person, "read") opens that person's console on a terminal."""
+    with contextlib.ExitStack() as stack:
+        def open_console(person, subcommand):
+            screen = Screen(federation, subcommand, person=Path(federation.person(person)).stem)
+            stack.callback(screen.end)
+            screen.sees("session ouverte")
+            return screen
+
+        yield open_console
 
 
 @pytest.fixture

@@ -194,8 +194,10 @@ constexpr Label action_label_rows[] = {
 
     {Group::action, "reader_ask_read", "Demander un avis", "Ask for an opinion"},
     {Group::effect, "reader_ask_read",
-     "Un collègue lit l'examen aussi ; vous voyez sa réponse ici.",
-     "A colleague also reads the exam. The answer appears here."},
+     "Un collègue lit l'examen aussi ; vous voyez sa réponse ici. Une région partagée rejoint le "
+     "compte rendu sous son nom.",
+     "A colleague also reads the exam. The answer appears here. A shared region joins the report "
+     "under their name."},
     {Group::action, "want_images", "Images à compléter", "Request more images"},
     {Group::effect, "reader_want_images",
      "Si l'hôpital n'ouvre pas votre demande, la régulation l'appelle. L'examen complété vous "

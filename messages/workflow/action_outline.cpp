@@ -149,15 +149,18 @@ const Outline& outline_of(replies::ActionName action) {
   return *std::ranges::find(all, action, &Outline::name);
 }
 
-/// The user reads the exam, or has signed a version of its report.
+/// The user reads the exam, or has written a version of its report, its draft or a region.
 bool is_users_exam(const Situation& s) {
   if (s.exam.reader == s.user) return true;
   if (!s.details || !is_final(s.exam.state)) return false;
-  return std::ranges::any_of(s.details->reports, [&](const replies::ReportRow& report) {
-    const Person* signer = s.directory.person(report.author_id);  // may have been renamed since
-    const std::string name = signer ? person_label(s.directory, *signer) : report.author;
-    return name == s.user && is_version(report.kind);
-  });
+  const auto is_users = [&](const auto& text) {
+    const Person* signer = s.directory.person(text.author_id);  // may have been renamed since
+    return (signer ? person_label(s.directory, *signer) : text.author) == s.user;
+  };
+  return std::ranges::any_of(s.details->regions, is_users) ||
+         std::ranges::any_of(s.details->reports, [&](const replies::ReportRow& report) {
+           return is_version(report.kind) && (is_users(report) || report.drafted_by == s.user);
+         });
 }
 
 bool fits_outline(replies::ActionName action, const Situation& s, ExamState state) {

@@ -90,6 +90,9 @@ Json shown_instructions(const Situation& s) {
   const auto& shown = s.exam.to_hospital;
   return {{"through", shown.empty() ? before_first_instruction : shown.back().number}};
 }
+Json shown_result(const Situation& s) {
+  return s.exam.result_index ? Json{{"seen", s.exam.result_index.value}} : Json::object();
+}
 Json shown_protocol(const Situation& s) { return {{"version", s.details->protocol_version}}; }
 Json shown_images(const Situation& s) { return {{"images", s.details->images}}; }
 
@@ -210,7 +213,8 @@ std::vector<ActionDefinition> action_rows() {
     {.name = A::give, .command = C::hand_over,
      .fixed = {{"kept", false}}, .fields = {reason}, .is_dangerous = true,
      .console = {{"donner", "N A_QUI", "au service de jour de l'hôpital"}}},
-    {.name = A::tell_result, .command = C::tell_result, .fields = {line("to"), paragraph("text")},
+    {.name = A::tell_result, .command = C::tell_result,
+     .shown = shown_result, .fields = {line("to"), paragraph("text")},
      .console = {{"dire", "N A_QUI TEXTE", "noter à qui le résultat a été dit de vive voix"}}},
     {.name = A::record_call, .command = C::record_call,
      .shown = shown_instructions, .fields = {line("to")},
@@ -312,6 +316,14 @@ std::vector<ActionDefinition> action_rows() {
                {"critique [CODE] TEXTE",
                 "le compte rendu final, que l'hôpital doit accuser ; "
                 "CODE : AVC, EP, HSA, I60.9...", "critical"},
+               {"contresigner [TEXTE]",
+                "en supervision : le texte relu, tel quel ou modifié, part sous votre signature",
+                "countersign"},
+               {"contresigner-critique [CODE] [TEXTE]",
+                "contresigner, avec un résultat que l'hôpital doit accuser",
+                "countersign_critical"},
+               {"contresigner-non-critique [TEXTE]",
+                "contresigner, en retirant la mention critique", "countersign_unmarked"},
                {"tardif N TEXTE", "d'un examen qui était à vous et ne l'est plus", "late"}}},
     {.name = A::adopt_late, .command = C::settle_late,
      .fixed = {{"adopt", true}}, .fields = {choice("report", late_reports)},

@@ -124,6 +124,7 @@ Alert duty_event_alert(const Event& event) {
       return is_only_announced(event) ? Alert::none : Alert::notice;
     case EventKind::child_read:
       return is_second_reading(event) ? Alert::chime : Alert::none;
+    case EventKind::critical_raised:  // the regulators phone it
     case EventKind::exam_copied:
       return Alert::notice;
     case EventKind::report_late:
@@ -160,6 +161,7 @@ Alert regulation_event_alert(const Event& event) {
     case EventKind::images_stalled:
     case EventKind::images_unrequested:
     case EventKind::order_refused:
+    case EventKind::critical_raised:
       return Alert::chime;
     case EventKind::request_amended:
     case EventKind::info_overdue:
@@ -343,11 +345,16 @@ bool EventAlerts::answers_cancel_request(const Event& event) {
   return event.kind == EventKind::cancel_refused || (was_requested && !is_given);
 }
 
-/// One entry can report both that an offer was missed and that no other reader is free.
+/// One entry can report both that an offer was missed and that no other reader is free, or both a
+/// critical mark and its task.
 bool EventAlerts::is_repeated(const Event& event) {
-  if (event.kind != EventKind::exam_without_reader) return false;
+  const bool is_mark =
+      event.kind == EventKind::critical_raised ||
+      (event.kind == EventKind::task_opened && event.text == name_of(TaskKind::critical_result));
   const std::pair now(event.exam, event.index);
-  return std::exchange(last_unread_, now) == now;
+  if (is_mark && audience_of(role_) == Audience::regulation)
+    return std::exchange(last_mark_, now) == now;
+  return event.kind == EventKind::exam_without_reader && std::exchange(last_unread_, now) == now;
 }
 
 Alert task_alert(TaskKind task, Urgency urgency, bool is_overdue, Role role) {

@@ -43,7 +43,7 @@ class EventAlerts {
   PersonId self_;
   std::set<ExamId> cancel_requests_;
   std::pair<ExamId, LogIndex> last_unread_;
-  std::optional<std::pair<ExamId, LogIndex>> referral_;
+  std::optional<std::pair<ExamId, LogIndex>> referral_, last_mark_;
 };
 
 /// For an open task of an exam of that urgency.

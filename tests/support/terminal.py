@@ -6,6 +6,7 @@ import re
 import subprocess
 import termios
 import threading
+from collections.abc import Callable
 
 from federation import wait_until
 from support.nodes import Nodes
@@ -70,3 +71,18 @@ class Screen:
         self.process.wait(20)
         os.close(self.terminal)
         os.close(self.keyboard)
+
+
+OpenConsole = Callable[[int, str], Screen]  # the fixture `console`: a person and a subcommand
+
+
+def enter(screen: Screen, line: str, awaited: str) -> None:
+    start = len(screen.shown)
+    screen.type(line + "\r")
+    screen.sees(awaited, start)
+
+
+def read(reader: Screen, exam: str) -> Screen:
+    reader.sees(f"examen proposé : {exam}")
+    enter(reader, "accepter", f"lecture de {exam}")
+    return reader

@@ -77,6 +77,7 @@ class Reading final : public Robot {
     if (event.kind == EventKind::reader_changed && !event.text.empty()) {
       return emit("away", {{"text", event.text}}, "noté absent (" + event.text + ')');
     }
+    follow_colleagues(event);
     if (!event.exam || is_given(event.kind) || event.kind == EventKind::report_validated) return;
     if (!is_taken_away(event.kind)) {
       emit_event(event.exam, event.kind, event.text,
@@ -87,8 +88,23 @@ class Reading final : public Robot {
     }
   }
 
+  void follow_colleagues(const Event& event) {
+    if (event.kind == EventKind::task_opened && event.text == name_of(TaskKind::unread_answer))
+      session_->send(CloseTask{event.exam, TaskKind::unread_answer, "lecture simulée"});
+    // Otherwise a returned exam comes as an offer.
+    if (event.kind == EventKind::report_returned && is_in_hand(event.state) && card_ &&
+        card_->exam == event.exam)
+      sign_at_ = when_done();
+    if (!is_taken_away(event.kind)) return;
+    const auto submitted = submitted_.extract(event.exam);
+    if (!submitted || event.kind != EventKind::report_validated) return;
+    Answer answer;
+    answer.index = event.index;
+    print_signed(submitted.mapped(), answer);
+  }
+
   void take(const ReaderState& state) {
-    if (!state.card || state.card->epoch == finished_) return;
+    if (!state.card || state.is_submitted || state.card->epoch == finished_) return;
     const auto before = std::exchange(card_, state.card);
     const bool is_same = before && before->exam == card_->exam && before->epoch == card_->epoch;
     if (is_same && (before->state == ExamState::offered) == state.is_offered()) return;
@@ -106,7 +122,9 @@ class Reading final : public Robot {
 
   void work(BootTime now) override {
     if (!sign_at_ || now < sign_at_) return;
-    if (!signs_late_ && !session_->reader_state().value_or(ReaderState{}).card) return;
+    const ReaderState state = session_->reader_state().value_or(ReaderState{});
+    if (!signs_late_ && (!state.card || state.is_submitted)) return;
+    submitted_.erase(card_->exam);
     sign_at_ = {};
     if (is_last_one()) {  // nothing new in his hand
       mode_ = ReaderMode::away;
@@ -120,11 +138,13 @@ class Reading final : public Robot {
                         "pas d'anomalie aiguë décelée. Relu par " +
                         place_.name + ".",
                     {},
-                    card_->revision};
+                    card_->revision,
+                    state.as_of};
     session_->send(sign, [this, sign](const Answer& answer) { is_signed(sign, answer); });
   }
 
   void is_signed(const Sign& sign, const Answer& answer) {
+    if (answer.reason.why == Why::kept_preliminary) submitted_[sign.exam] = sign;
     if (ends_reading(answer)) {
       finished_ = sign.epoch;
     } else if (card_->epoch == sign.epoch) {
@@ -141,6 +161,7 @@ class Reading final : public Robot {
   std::shared_ptr<const ExamCard> card_;  ///< of the latest assignment, which may have ended
   std::optional<Epoch> finished_;         ///< signed; the answer can precede the state
   BootTime sign_at_;                      ///< 0: nothing to sign
+  std::map<ExamId, Sign> submitted_;      ///< these wait for a colleague
   bool signs_late_ = false;
   ReaderMode mode_ = ReaderMode::free;
 };
@@ -261,7 +282,7 @@ class Acquiring final : public Robot {
   void happened(const Event& event) {
     using enum EventKind;
     constexpr EventKind instructing[] = {protocol_revised, exam_resumed, images_wanted,
-                                         message_posted};
+                                         message_posted, exam_cancelled};
     if (asks_for_call(event) || std::ranges::count(instructing, event.kind) > 0)
       confirm_instructions(event.exam);
     if (brings_to_acquisition(event)) {

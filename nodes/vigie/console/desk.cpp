@@ -306,7 +306,8 @@ void Console::refused(const Command& command, const Answer& answer) {
   if (typing_ && answer.reason.why == Why::report_withdrawn)
     typing_->entry().is_resumed_by(number, "rectifier " + number);
   // In a pipe, the next command would send this draft without showing it, perhaps as another kind.
-  constexpr Why not_to_resume[] = {Why::request_changed, Why::awaits_review, Why::report_withdrawn};
+  constexpr Why not_to_resume[] = {Why::request_changed, Why::awaits_review, Why::report_withdrawn,
+                                   Why::reviewed_text_changed, Why::cannot_countersign};
   if (typing_ && std::ranges::count(not_to_resume, answer.reason.why) > 0 && !is_interactive())
     typing_->entry().taken(number, text_in(command));
   Worker::refused(command, answer);
@@ -332,10 +333,9 @@ void Console::send(client::Session& session, Command command, client::Done done)
 void Console::send_and_report(client::Session& session, Command command,
                               std::function<void(bool)> then) {
   const Command told = command;
-  const Role role = session.wish().role;
-  send(session, std::move(command), [this, told, then, role](const Answer& answer) {
+  send(session, std::move(command), [this, told, then](const Answer& answer) {
     if (answer.code == Errc::ok) {
-      tell_done(told, answer, role);
+      tell_done(told, answer);
     } else {
       refused(told, answer);
     }
@@ -343,7 +343,7 @@ void Console::send_and_report(client::Session& session, Command command,
   });
 }
 
-void Console::tell_done(const Command& command, const Answer& answer, Role role) const {
+void Console::tell_done(const Command& command, const Answer& answer) const {
   const ExamId exam = answer.exam ? answer.exam : exam_of(command);
   const std::string number = exam ? place_.exam(exam) : std::string();
   const std::string start = number.empty() ? "" : number + " : ";
@@ -358,9 +358,6 @@ void Console::tell_done(const Command& command, const Answer& answer, Role role)
   if (answer.reason.why == Why::highest_of_hospital) {
     return emit(std::string(name_of(command)), {{"exam", number}, {"index", answer.index.value}},
                 start + more + " ; votre demande leur est transmise");
-  }
-  if (std::holds_alternative<TellResult>(command) && is_interactive()) {
-    remind_of_critical(number, role);
   }
   if (is_about_critical(command) && is_interactive()) show_critical(exam);
   const auto* urgency = std::get_if<SetUrgency>(&command);

@@ -126,6 +126,8 @@ class Console : public Worker {
   std::string kept_critical(const std::string& exam) const {
     return typing_ ? typing_->entry().kept_critical(exam) : std::string();
   }
+  /// Drops the exam's draft if the room has that text, and otherwise reminds the user of it.
+  void look_at_text(const replies::ExamDetail& exam, const std::string& number);
   /// A text for `errand`: `begun` and what follows it, or "--report FILE".
   virtual void write(Errand errand, const std::string& begun);
   /// Somebody types at a terminal, and can be asked what they mean.
@@ -151,7 +153,7 @@ class Console : public Worker {
   void open_instructions(const replies::ExamDetail& exam, Role addressee);
   /// `vu`. @return False if they were only printed, and the user must type it again.
   bool confirm_instructions(const replies::ExamDetail& exam, Role addressee);
-  /// Prints the line of the exam's critical result, if it has one.
+  /// Prints the exam's critical result and its marks, if it has one.
   void show_critical(const replies::ExamDetail& exam) const;
   void show_critical(ExamId exam) const;
 
@@ -180,7 +182,6 @@ class Console : public Worker {
   void look_elsewhere(const std::string& site);
   /// Texts that a desk before this one kept: those that arrived are dropped, the others told.
   void look_at_texts();
-  void look_at_text(const replies::ExamDetail& exam, const std::string& number);
   void leave();
   /// @param is_asked Prints who may confirm even if that has not changed.
   void ask_about_confirmation(bool is_asked);
@@ -194,7 +195,7 @@ class Console : public Worker {
 
   UnsentInput::Item unsent_text(const Command& report) const;
   int give_back_texts(int code) const;
-  void tell_done(const Command& command, const Answer& answer, Role role) const;
+  void tell_done(const Command& command, const Answer& answer) const;
   void remind_of_critical(const std::string& exam, Role role) const;
   void at_connection(const client::ConnectionNews& news) override;
   /// Reports that no centre answers or, at a cut-off centre, the hospitals that try to send.
@@ -211,15 +212,16 @@ class Console : public Worker {
   std::optional<std::uint32_t> instructions_seen(const replies::ExamDetail& exam, Role addressee);
   void record_call(client::Session& session, const RecordCall& typed,
                    const std::function<void(bool)>& then);
-  void tell_result(client::Session& session, const TellResult& typed,
+  void tell_result(client::Session& session, TellResult call,
                    const std::function<void(bool)>& then);
+  void show_newer_result(ExamId exam);
 
   struct PrintedInstructions {
     std::uint32_t through = 0;
     bool has_grown = false;  ///< since the first of them were printed
   };
   std::map<ExamId, PrintedInstructions> printed_instructions_;
-  std::map<ExamId, std::string> printed_results_;  ///< as first printed
+  std::map<ExamId, LogIndex> printed_results_;  ///< for TellResult::seen
   std::optional<DueWaits> waits_;
   BootTime ask_waits_at_, waits_rest_until_;
   bool is_asking_waits_ = false;

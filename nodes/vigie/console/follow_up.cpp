@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "actors/core/room/rules/levels.hpp"
-#include "messages/types/base/limits.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/console/desk.hpp"
 
@@ -15,14 +14,6 @@ std::vector<replies::CallItem> result_to_say(const replies::ExamRow& exam) {
     if (task.task != TaskKind::call_technologist && !task.say.empty()) return task.say;
   }
   return {};
-}
-
-/// The same for a list's row, which shortens long texts, and for the details.
-std::string result_fingerprint(const replies::ExamRow& exam) {
-  std::string text = exam.critical_result ? exam.critical_result->finding : "";
-  for (const replies::CallItem& item : result_to_say(exam))
-    text += std::string(name_of(item.kind)) + item.text.substr(0, limits::message_bytes - 4);
-  return text;
 }
 
 }  // namespace
@@ -91,8 +82,9 @@ void Console::list_waits(const QueryReply& reply) {
 Alert Console::with_waits(const Event& event, Alert alert) {
   if (!waits_) return alert;
   if (!has_waits_) return alert_without_waits(event, alert, waits_->role());
-  if (event.kind == EventKind::task_opened && alert != Alert::none) {
-    waits_->note_task(event.exam, event.text, alert);
+  const bool is_further_mark = event.kind == EventKind::critical_raised && alert >= Alert::chime;
+  if (is_further_mark || (event.kind == EventKind::task_opened && alert != Alert::none)) {
+    waits_->note_task(event.exam, is_further_mark ? "critical_result" : event.text, alert);
     ask_waits_at_ = waits_rest_until_;  // the list has what to say
   }
   return alert;
@@ -173,34 +165,46 @@ void Console::record_call(client::Session& session, const RecordCall& typed,
   query<replies::ExamDetail>(place_.exam(typed.exam), record, fail);
 }
 
+/// A person may be on the phone when a newer result is printed, so their first one counts.
 void Console::note_result(const replies::ExamRow& exam) {
-  if (is_interactive() && !result_to_say(exam).empty())
-    printed_results_.try_emplace(exam.id, result_fingerprint(exam));
+  const bool awaits_call = !result_to_say(exam).empty();
+  if (!awaits_call || !is_interactive()) printed_results_.erase(exam.id);
+  if (awaits_call) printed_results_.try_emplace(exam.id, exam.result_index);
 }
 
-/// The command names no version, so it would also settle one that was signed during the call.
-void Console::tell_result(client::Session& session, const TellResult& typed,
+void Console::tell_result(client::Session& session, TellResult call,
                           const std::function<void(bool)>& then) {
-  const auto printed = printed_results_.extract(typed.exam);
-  if (!printed) return send_and_report(session, typed, then);
-  const auto check = [this, &session, typed, then, before = printed.mapped()](const auto& exam) {
-    const auto items = result_to_say(exam);
-    if (items.empty() || result_fingerprint(exam) == before)
-      return send_and_report(session, typed, then);
-    show_critical(exam);
-    for (const replies::CallItem& item : items) emit_usage("  " + call_item_text(item));
-    emit_usage(
-        "RIEN N'EST NOTÉ : le résultat a changé. La même ligne encore : vous avez dit celui-ci");
-    note_result(exam);
-    if (then) then(false);
-  };
-  query_exam_or_empty(place_.exam(typed.exam), check);
+  if (const auto printed = printed_results_.find(call.exam); printed != printed_results_.end())
+    call.seen = printed->second;
+  send(session, call, [this, call, then, role = session.wish().role](const Answer& answer) {
+    const bool is_done = answer.code == Errc::ok;
+    is_done ? tell_done(call, answer) : refused(call, answer);
+    if (answer.reason.why == Why::newer_result) {
+      show_newer_result(call.exam);
+    } else if (is_done) {
+      printed_results_.erase(call.exam);
+      if (is_interactive()) remind_of_critical(place_.exam(call.exam), role);
+    }
+    if (then) then(is_done);
+  });
+}
+
+void Console::show_newer_result(ExamId exam) {
+  fetch_exam(exam, [this, exam](const replies::ExamDetail& details) {
+    show_critical(details);
+    std::string text = details.exam + " : RESTE À TÉLÉPHONER, puis dire de nouveau";
+    for (const replies::CallItem& item : result_to_say(details))
+      text += "\n  " + call_item_text(item);
+    emit("newer_result", {{"exam", details.exam}}, text);
+    printed_results_[exam] = details.result_index;
+  });
 }
 
 void Console::show_critical(const replies::ExamDetail& exam) const {
   if (!exam.critical_result) return;
   emit("critical", json_with(*exam.critical_result, "exam", exam.exam),
-       exam.exam + " : " + critical_line(exam, Language::french));
+       exam.exam + " : " + critical_line(exam, Language::french) +
+           marks_text(*exam.critical_result, Language::french));
 }
 
 void Console::show_critical(ExamId exam) const {

@@ -146,6 +146,9 @@ class Organiser : public Console {
     }
     if (event.kind != EventKind::shift_missed) {
       emit_alert(ring_of(event, alert, place_, plan_.role));
+      if (event.kind == EventKind::critical_raised)
+        fetch_exam(event.exam,
+                   [this](const auto& exam) { show_critical(exam), note_result(exam); });
       return emit_number_to_call(event, plan_.role);
     }
     ask_roster(1, [this, event, alert](const auto& shifts) {

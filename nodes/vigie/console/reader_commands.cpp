@@ -39,13 +39,19 @@ CommandTable ReaderConsole::commands() {
     if (!check_reading(line, true)) return;
     send_and_report(*session_, WantImages{current_exam_->exam, current_exam_->epoch, line.rest});
   };
+  const auto countersign = [this](Mark mark) -> LineHandler {
+    return [=, this](auto& line) { begin_countersign(line, mark); };
+  };
   const CommandTable own = {
       step_command(ActionName::accept_offer, [this](auto& line) { accept_offer(line); }),
       step_command(ActionName::decline_offer, [this](auto& line) { decline(line); }),
       step_command(ActionName::preliminary, report(ReportKind::preliminary, false)),
+      step_command(ActionName::sign, countersign(Mark::kept), "countersign"),
       step_command(ActionName::sign, report(ReportKind::final_, false)),
       step_command(ActionName::sign, report(ReportKind::final_, true), "critical"),
       step_command(ActionName::preliminary, report(ReportKind::preliminary, true), "critical"),
+      step_command(ActionName::sign, countersign(Mark::added), "countersign_critical"),
+      step_command(ActionName::sign, countersign(Mark::removed), "countersign_unmarked"),
       step_command(ActionName::revise_report, revise_critically, "addendum"),
       step_command(ActionName::revise_report, revise_critically, "correction"),
       step_command(ActionName::revise_report, correct_unmarked, "unmarked"),
@@ -109,6 +115,7 @@ void ReaderConsole::accept_offer(const TypedLine& line) {
         wanted_ && wanted_ != current_exam_->exam &&
         (line.rest.empty() || as_exam_number(line.rest) == place_.exam(wanted_));
     if (means_wanted) return emit_usage("accepter : aparte d'abord, le vôtre attend alors");
+    current_exam_->is_chosen |= line.rest.empty();
     if (line.rest.empty())
       return emit_usage(place_.exam(current_exam_->exam) + " est déjà en lecture");
   }
@@ -117,6 +124,7 @@ void ReaderConsole::accept_offer(const TypedLine& line) {
   const std::string doubt = doubt_about(line.word, line.rest, place_.exam(current_exam_->exam));
   const bool names_exam = place_.directory && typed_exam_number(*place_.directory, line.rest);
   if (names_exam && !doubt.empty()) return emit_usage(doubt);
+  current_exam_->is_chosen = true;
   const AcceptOffer command{current_exam_->exam, current_exam_->epoch};
   send(*session_, command, [this, command](const Answer& answer) {
     if (answer.code != Errc::ok) refused(command, answer);
@@ -127,14 +135,17 @@ void ReaderConsole::begin_report(const TypedLine& line, ReportKind kind, bool is
   // Without a session, the report is for the exam that the reader held before the cut.
   const bool is_live = session_->state() == client::Session::State::live;
   const std::string held = is_live ? std::string() : news_.only_held();
+  const Critical typed =
+      is_critical ? critical_in(line.rest, is_interactive()) : Critical{{}, line.rest};
+  const bool has_exam = current_exam_ ? current_exam_->accepted : !held.empty();
+  const bool may_repeat = kind == ReportKind::final_ && !is_interactive() && !submissions_.empty();
+  if (may_repeat && !has_exam) return write_again(line, typed.text, typed.code);
   if (!current_exam_ && held.empty()) return defer_or_refuse(line);
   if (current_exam_ && !check_reading(line)) return;
   if (kind == ReportKind::preliminary) {
     return write_preliminary(current_exam_ ? *current_exam_ : held_now(held), line.rest,
                              is_critical);
   }
-  const Critical typed =
-      is_critical ? critical_in(line.rest, is_interactive()) : Critical{{}, line.rest};
   if (!current_exam_) return write_late(held, typed.text, typed.code);
   if (!is_critical && line.rest.empty() && !flags_.report.empty()) return sign_file();
   write_final(typed.text, typed.code);
@@ -197,13 +208,24 @@ void ReaderConsole::write_preliminary(const CurrentExam& begun_in, const std::st
 
 void ReaderConsole::write_final(const std::string& begun, const std::string& code_typed) {
   const std::string number = place_.exam(current_exam_->exam);
-  const std::string critical = critical_of(number, begun, code_typed);
+  std::string critical = critical_of(number, begun, code_typed);
+  if (critical.empty() && begun.empty() && is_interactive())
+    critical = orders_[number].returned.critical;
   const auto send = [this, hand = *current_exam_, critical](const std::string& text,
                                                             auto callback) {
+    // With --accept-at-once, a program may not have noticed that it has another exam.
+    const bool may_be_unnoticed =
+        !is_interactive() && !hand.is_chosen && !submission_of(place_.exam(hand.exam));
+    if (may_be_unnoticed && sign_again(text, critical, [callback](bool) { callback(true); })) {
+      return emit_usage(place_.exam(hand.exam) +
+                        " N'EST PAS SIGNÉ : ce texte est celui d'un examen précédent. S'il vaut "
+                        "aussi pour celui-ci : accepter, puis signer");
+    }
     sign(still(hand), text, critical, callback);
   };
   std::string mark = critical_mark(critical);
-  if (news_.awaits(number)) mark += " SANS LA LECTURE QUE VOUS AVEZ DEMANDÉE";
+  if (news_.awaits(number) && !shown_.awaits_review && !submission_of(number))
+    mark += " SANS LA LECTURE QUE VOUS AVEZ DEMANDÉE";
   write({number, "compte rendu final" + mark + " de " + number, send, critical, "signer"}, begun);
 }
 
@@ -265,7 +287,7 @@ void ReaderConsole::set_mode(ReaderMode mode) {
     news_.set_off_roster(!off.empty());
     const char* name = names[static_cast<std::size_t>(mode)];
     const bool is_busy = mode == ReaderMode::free && current_exam_ && current_exam_->accepted &&
-                         !current_exam_->lost;
+                         !current_exam_->lost && !shown_.is_submitted;
     const std::string then = is_busy ? ", mais " + place_.exam(current_exam_->exam) +
                                            " est encore en main (signer ou renoncer)"
                                      : std::string();

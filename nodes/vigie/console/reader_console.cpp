@@ -7,6 +7,7 @@
 
 #include "messages/types/protocol/assignment_events.hpp"
 #include "nodes/vigie/text/checklist_text.hpp"
+#include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 
@@ -21,7 +22,8 @@ constexpr int call_minutes_max = 5;
 std::string ReaderConsole::left_behind() const {
   const bool is_his =
       current_exam_ && current_exam_->accepted && !current_exam_->signing && !current_exam_->lost;
-  if (is_his) return place_.exam(current_exam_->exam) + " est en main, non signé";
+  if (is_his && !shown_.is_submitted)
+    return place_.exam(current_exam_->exam) + " est en main, non signé";
   return shown_.set_aside ? place_.exam(shown_.set_aside) + " est mis de côté, non signé"
                           : std::string();
 }
@@ -112,6 +114,7 @@ void ReaderConsole::taken_away(const Event& event) {
   const bool is_news = event.kind != EventKind::report_validated;
   if (is_news && event.exam == shown_.set_aside)
     print_taken(event, ", que vous aviez mis de côté,");
+  end_submission(event);
   if (!current_exam_ || current_exam_->exam != event.exam) return;
   if (is_news) print_taken(event, "", what_now(event));
   current_exam_->lost = current_exam_->accepted && leaves_late_report(event.kind);
@@ -156,6 +159,8 @@ void ReaderConsole::handle_event(const Event& event) {
                                   : ""));
   if (event.kind == EventKind::critical_acked && event.by != place_.client.person)
     show_critical(event.exam);
+  if (event.kind == EventKind::critical_raised) show_critical(event.exam);
+  if (event.kind == EventKind::report_returned) fetch_order(place_.exam(event.exam), [] {});
   if (event.kind == EventKind::task_opened) news_.query_tasks();
   if (event.kind == EventKind::procedure_changed && event.card)
     print_order(place_.exam(event.exam));
@@ -168,11 +173,13 @@ std::string ReaderConsole::bell_of(EventKind kind) {
 }
 
 void ReaderConsole::print_updates(const std::string& op, const Json& row, const std::string& text) {
-  const bool is_opinion = op == "heard";
-  emit(op, row, (is_opinion ? bell_of(EventKind::child_read) : "") + text);
-  if (!is_opinion) return;
-  query_quietly<replies::ExamDetail>(row.value("exam", ""),
-                                     [this](const auto& exam) { print_opinions(exam); });
+  if (op != "heard") return emit(op, row, text);
+  // Fetch the answer first, so that a signature right after this line is checked against it.
+  query_exam_or_empty(row.value("exam", ""), [this, row, text](const auto& exam) {
+    if (!exam.exam.empty()) note_texts(exam);
+    if (!withholds_notice(row, text)) emit("heard", row, bell_of(EventKind::child_read) + text);
+    print_opinions(exam);
+  });
 }
 
 void ReaderConsole::print_late_reports(const replies::ExamDetail& exam) {
@@ -196,7 +203,10 @@ void ReaderConsole::asked_aside(const Event& event) {
 }
 
 void ReaderConsole::show_exam(const ReaderState& state) {
-  if (!state.card || state.card->epoch == finished_) {
+  // A program keeps a submitted exam until the next offer, and can sign it again.
+  const bool is_free = state.is_submitted &&
+                       (is_interactive() || !current_exam_ || current_exam_->exam != state.exam());
+  if (!state.card || state.card->epoch == finished_ || is_free) {
     if (current_exam_ && !current_exam_->signing && !current_exam_->lost) current_exam_.reset();
     return;
   }
@@ -213,6 +223,7 @@ void ReaderConsole::show_exam(const ReaderState& state) {
   if (given.exam == wanted_) wanted_ = {};
   if (!state.is_offered() && !std::exchange(current_exam_->accepted, true)) started();
   if (has_missed_change) print_order(number);
+  note_next_exam(state, is_new);
   if (!is_new) return;
   const auto line = [&](auto what) { return offer_line(place_, given, alerts_.take(given), what); };
   state.is_offered() ? emit("offered", offer_json(place_, given), line("examen proposé"))
@@ -228,14 +239,17 @@ void ReaderConsole::print_question() {
       emit("question",
            {{"exam", row.exam}, {"parent", row.parent}, {"purpose", purpose}, {"text", question}},
            fmt::format("{0} : {1} sur {2}, {3} (voir {2})", row.exam,
-                       in_french(Group::purpose, purpose), row.parent, question));
+                       in_french(Group::purpose, purpose), row.parent, noted(question)));
     }
     tell_questions(row);
     if (is_interactive() && !checklist_text(row).empty()) emit_usage(checklist_text(row));
     print_opinions(row);
     print_late_reports(row);
     show_messages(row, Role::reader);
-    orders_[row.exam].file = presentation::report_file(row);
+    show_messages(with_parent_messages(row), Role::reader);
+    note_texts(row);
+    if (!orders_[row.exam].returned.text.empty() && is_interactive())
+      emit_usage(row.exam + " VOUS REVIENT, à signer de nouveau : signer reprend votre texte");
   };
   print_order(place_.exam(current_exam_->exam));
   fetch_exam(current_exam_->exam, print_one);
@@ -247,19 +261,13 @@ void ReaderConsole::started() {
   if (news_.awaits(number)) news_.query_readings(number);  // no event came while it was set aside
   if (current_exam_->card->purpose != Purpose::supervision) return;
   // The review covers the texts that are stored now, which may be more than at the offer.
-  fetch_exam(current_exam_->exam, [this](const auto& exam) {
-    for (const replies::ReportRow& one : exam.under_review) {
-      emit("under_review", json_with(one, "exam", exam.exam),
-           fmt::format("{} : À RELIRE, {} de {}{} :\n{}", exam.exam,
-                       report_said(name_of(one.held_as.value_or(one.kind))), one.author,
-                       critical_mark(one.critical, ""), one.text));
-    }
-  });
+  fetch_exam(current_exam_->exam, [this](const auto& exam) { print_under_review(exam); });
 }
 
 void ReaderConsole::work(BootTime now) {
   if (!current_exam_ || !shown_.card) show_exam(shown_);  // a refused report brings no new state
   refresh_notices(now);
+  print_withheld_notices();
   type_early(now);
   remind_of_aside(now);
   if (now >= call_ends_at_) end_call(calling_about_);
@@ -268,7 +276,7 @@ void ReaderConsole::work(BootTime now) {
 }
 
 void ReaderConsole::refresh_notices(BootTime now) {
-  if (current_exam_ || now < refresh_notices_at_) return;
+  if ((current_exam_ && !shown_.is_submitted) || now < refresh_notices_at_) return;
   const bool is_in = session_->state() == client::Session::State::live;
   refresh_notices_at_ = now + (is_in ? 20_s : 5_s);
   if (is_in && !is_cut_off()) return news_.refresh();
@@ -291,16 +299,32 @@ void ReaderConsole::type_early(BootTime now) {
 }
 
 void ReaderConsole::sign(const CurrentExam& signed_now, const std::string& text,
-                         const std::string& critical, const std::function<void(bool)>& callback) {
+                         const std::string& critical, const std::function<void(bool)>& callback,
+                         LogIndex countersigns) {
   if (current_exam_ && current_exam_->epoch == signed_now.epoch) current_exam_->signing = true;
-  const auto seen = orders_[place_.exam(signed_now.exam)].revision;
+  const auto revision = orders_[place_.exam(signed_now.exam)].revision;
   const ReportId report{client::draw_id()};
-  const Sign command{signed_now.exam, signed_now.epoch, report, text, critical, seen};
+  const Sign command{signed_now.exam,
+                     signed_now.epoch,
+                     report,
+                     text,
+                     critical,
+                     revision,
+                     confirmed_answers(signed_now.exam),
+                     countersigns};
   if (!critical.empty()) begin_call(signed_now.exam);
   send(*session_, command, [this, command, callback](const Answer& answer) {
     const bool is_in = is_recorded(answer);
     if (current_exam_ && current_exam_->epoch == command.epoch) current_exam_->signing = false;
-    if (ends_reading(answer)) finish(command.epoch);
+    if (is_submission(answer)) {
+      on_submitted(command, answer);
+      if (callback) callback(is_interactive());  // a program's `signer` alone repeats the draft
+      return;
+    }
+    if (ends_reading(answer)) {
+      finish(command.epoch);
+      forget_submission(command.exam);
+    }
     is_in ? on_signed(command, answer) : refused(command, answer);
     if (!is_in) end_call(command.exam);
     if (callback) callback(is_in || answer.code == Errc::kept);
@@ -318,11 +342,13 @@ void ReaderConsole::begin_call(ExamId exam) {
 }
 
 void ReaderConsole::end_call(ExamId exam) {
-  if (exam && exam == calling_about_) set_mode(ReaderMode::free);
+  if (!exam || !calling_about_) return;
+  const bool is_original = orders_[place_.exam(calling_about_)].parent == place_.exam(exam);
+  if (exam == calling_about_ || is_original) set_mode(ReaderMode::free);
 }
 
 void ReaderConsole::finish(const Epoch& epoch) {
-  finished_ = epoch;
+  if (!shown_.card || shown_.card->epoch == epoch) finished_ = epoch;
   if (current_exam_ && current_exam_->epoch == epoch) current_exam_.reset();
 }
 
@@ -333,6 +359,11 @@ void ReaderConsole::on_signed(const Sign& command, const Answer& answer) {
   last_signed_ = command;
   print_signed(command, answer);
   if (answer.reason.why == Why::sent_preliminary) print_preliminary(exam);
+  prompt_call(command);
+}
+
+void ReaderConsole::prompt_call(const Sign& command) {
+  const std::string exam = place_.exam(command.exam);
   if (!command.critical.empty() && is_interactive()) show_critical(command.exam);
   if (command.exam != calling_about_) return;
   emit_usage(

@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "messages/workflow/alerts.hpp"
@@ -55,8 +56,21 @@ class ReaderConsole : public Console {
     std::shared_ptr<const ExamCard> card = {};
     bool accepted = false;
     bool signing = false;
-    bool lost = false;  ///< another may read it now; what he signs is kept as late
+    bool lost = false;       ///< another may read it now; what he signs is kept as late
+    bool is_chosen = false;  ///< `accepter` was typed for it
   };
+
+  /// A signed text that waits, or has waited, for a colleague.
+  struct SubmittedText {
+    std::string number;
+    Sign sign;
+    bool is_latest = true;  ///< the console has shown no other exam since
+    bool is_final = false;
+    std::optional<std::pair<Json, std::string>> notice = {};  ///< see withholds_notice()
+  };
+
+  /// What a countersignature does with the critical mark.
+  enum class Mark : std::uint8_t { kept, added, removed };
 
   /// An exam about which a text may be written.
   struct Watched {
@@ -67,6 +81,10 @@ class ReaderConsole : public Console {
     replies::ReportRow unsent;        ///< the reader's newest text that is held for a review
     bool is_withdrawn = false;
     std::uint32_t revision = 0;  ///< as printed before the text began, or acknowledged since
+    std::string parent;
+    Purpose purpose = Purpose::none;
+    std::optional<replies::CountersignDraft> countersign;  ///< as last printed
+    Draft returned;  ///< the reader's own text, if the exam has come back for another signature
   };
 
   std::string left_behind() const override;
@@ -108,13 +126,15 @@ class ReaderConsole : public Console {
   /// @param signed_now As it was in hand when its report was begun; it may be another's since.
   /// @param told Hears whether the text is safe: in the room, or kept by a centre.
   void sign(const CurrentExam& signed_now, const std::string& text,
-            const std::string& critical = {}, const std::function<void(bool)>& callback = {});
+            const std::string& critical = {}, const std::function<void(bool)>& callback = {},
+            LogIndex countersigns = {});
   void finish(const Epoch& epoch);
   /// Stops the offers before a critical report is signed, so that none expires during the call.
   void begin_call(ExamId exam);
   /// Lets the offers come again, if begin_call() has stopped them for this exam.
   void end_call(ExamId exam);
   void on_signed(const Sign& command, const Answer& answer);
+  void prompt_call(const Sign& command);
   /// Sends a command of the action table. @param is_critical Of an addendum or a correction.
   void send_action(Result<Command> command, bool is_critical = false);
   void type_early(BootTime now);
@@ -150,6 +170,9 @@ class ReaderConsole : public Console {
 
   // In reader_review.cpp. Exams are named by their numbers.
   void note_order(const Event& event);
+  void note_texts(const replies::ExamDetail& exam);
+  /// The `seen` of a text that is being sent. A program confirms no read-back, so it has none.
+  LogIndex confirmed_answers(ExamId exam);
   void fetch_order(const std::string& number, const std::function<void()>& then);
   /// Prints the side, and a change that waits for `vu`.
   void print_order(const std::string& number);
@@ -157,8 +180,6 @@ class ReaderConsole : public Console {
   /// `vu [N]`. A change that this console has not printed yet is printed first.
   void type_seen(const std::string& rest);
   void acknowledge_change(const std::string& number);
-  /// Each answered question of `exam`, once.
-  void print_opinions(const replies::ExamDetail& exam);
   /// Adds the read-back at a terminal, and the warnings in a pipe.
   void write(Errand errand, const std::string& begun) override;
   /// @param word The console word that began the text.
@@ -167,7 +188,35 @@ class ReaderConsole : public Console {
                       const std::function<void(bool)>& callback);
   void complete_revision(ReviseReport& revision) override;
   void refused(const Command& command, const Answer& answer) override;
-  void warn_program(const std::string& number, const std::string& text);
+  void warn_program(const Errand& errand, const std::string& text);
+
+  // In reader_colleagues.cpp.
+  /// Each answered question of `exam`, once.
+  void print_opinions(const replies::ExamDetail& exam);
+  void print_countersigned(const replies::ExamDetail& exam);
+  void print_under_review(const replies::ExamDetail& review);
+  void explain_missing_draft();
+  void begin_countersign(const TypedLine& line, Mark mark);
+  /// Where the text of `signer` goes; empty for an ordinary report.
+  std::string destination_note(const std::string& number);
+
+  // In reader_submissions.cpp.
+  bool is_submission(const Answer& answer) const;
+  SubmittedText* submission_of(const std::string& number);
+  void forget_submission(ExamId exam);
+  void on_submitted(const Sign& command, const Answer& answer);
+  void note_next_exam(const ReaderState& state, bool is_new);
+  void end_submission(const Event& event);
+  /// Stores a program's `heard ChildRead` about a submitted exam until it has no other exam.
+  bool withholds_notice(const Json& row, const std::string& text);
+  void print_withheld_notices();
+  /// A program's `signer` without an accepted exam.
+  void write_again(const TypedLine& line, const std::string& begun, const std::string& code_typed);
+  /// @return False if the text is for no submitted exam. Nothing is sent then.
+  bool sign_again(const std::string& text, const std::string& critical,
+                  const std::function<void(bool)>& callback);
+  void correct_submission(const Sign& first, const std::string& text, const std::string& critical,
+                          const std::function<void(bool)>& callback);
 
   // In reader_local.cpp.
   CommandTable local_commands() override;
@@ -203,6 +252,8 @@ class ReaderConsole : public Console {
   BootTime call_ends_at_;
   std::map<std::string, Watched> orders_;
   std::set<std::string> printed_opinions_;
+  std::set<ReportId> printed_reports_;
+  std::vector<SubmittedText> submissions_;  ///< oldest first
   presentation::EventAlerts alerts_{Role::reader, place_.client.person};
   DeferredNotices news_;
   BootTime refresh_notices_at_;

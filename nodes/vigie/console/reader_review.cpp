@@ -1,7 +1,6 @@
 // The reader's console between the order and the signature: the side, the hospital's changes and
-// their acknowledgement, colleagues' opinions, and the read-back of every text.
-#include <fmt/core.h>
-
+// their acknowledgement, and the read-back of every text.
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -11,8 +10,10 @@
 #include "messages/types/protocol/event.hpp"
 #include "messages/workflow/exam_name.hpp"
 #include "messages/workflow/order_view.hpp"
+#include "messages/workflow/report_view.hpp"
 #include "nodes/vigie/console/reader_console.hpp"
 #include "nodes/vigie/terminal/text_entry.hpp"
+#include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 
@@ -87,6 +88,10 @@ Review review_of(const KnownOrder& order, presentation::ReportFile file, const s
   return review;
 }
 
+bool is_critical_lost(const Review::Doubt& doubt) {
+  return doubt.code == presentation::critical_lost;
+}
+
 /// Adds what only concerns a correction, which replaces all of `current`.
 void review_correction(const std::string& current, const std::string& text, Review& review) {
   if (current.empty() || !review.refusal.empty()) return;
@@ -99,6 +104,36 @@ void review_correction(const std::string& current, const std::string& text, Revi
     review.doubts.push_back(
         {"shorter", "ce texte est bien plus court que celui qu'il remplace (completer y ajoute)"});
   }
+}
+
+void review_countersignature(const replies::CountersignDraft& draft, const std::string& text,
+                             Review& review) {
+  if (text == draft.text) {
+    return review.notes.push_back(
+        "c'est le texte de " + draft.author +
+        ", inchangé ; modifier : l'ouvrir dans votre éditeur ; retaper : en écrire un autre");
+  }
+  replies::ReportRow edited;
+  edited.text = text;
+  edited.draft = draft.text;
+  review.notes.push_back("ce texte part à l'hôpital À LA PLACE de celui de " + draft.author +
+                         changes_text(presentation::draft_changes(edited), Language::french));
+}
+
+/// The preliminary report of a split exam also has the colleagues' regions, so it is not used.
+Draft returned_text(const replies::ExamDetail& exam, PersonId reader) {
+  if (std::ranges::count(exam.timeline, EventKind::report_returned, &replies::TimelineRow::event) ==
+      0)
+    return {};
+  for (const replies::RegionRow& one : exam.regions) {
+    if (one.region == Region::unknown && one.author_id == reader)
+      return {{}, one.text, one.critical, {}};
+  }
+  for (const replies::ReportRow& one : exam.reports) {
+    const bool is_own = one.kind == ReportKind::preliminary && one.author_id == reader;
+    if (is_own && exam.regions.empty()) return {{}, one.text, one.critical, {}};
+  }
+  return {};
 }
 
 }  // namespace
@@ -114,12 +149,24 @@ void ReaderConsole::note_order(const Event& event) {
   watched.order = order_in(*event.card);
 }
 
+void ReaderConsole::note_texts(const replies::ExamDetail& exam) {
+  Watched& watched = orders_[exam.exam];
+  watched.file = presentation::report_file(exam);
+  watched.parent = exam.parent;
+  watched.purpose = exam.purpose.value_or(Purpose::none);
+  watched.returned = returned_text(exam, place_.client.person);
+}
+
+LogIndex ReaderConsole::confirmed_answers(ExamId exam) {
+  return is_interactive() ? orders_[place_.exam(exam)].file.seen : LogIndex{};
+}
+
 void ReaderConsole::fetch_order(const std::string& number, const std::function<void()>& then) {
   query_quietly<replies::ExamDetail>(number, [this, number, then](const auto& exam) {
     Watched& watched = orders_[number];
     watched.order = order_in(exam);
     watched.order.phone = phone_to_call(place_, exam.establishment, exam.callback_phone);
-    watched.file = presentation::report_file(exam);
+    note_texts(exam);
     watched.is_withdrawn = exam.has(TaskKind::new_report);
     watched.unsent = {};
     for (const replies::ReportRow& one : exam.reports) {
@@ -191,22 +238,14 @@ void ReaderConsole::acknowledge_change(const std::string& number) {
   });
 }
 
-void ReaderConsole::print_opinions(const replies::ExamDetail& exam) {
-  for (const auto& opinion : exam.opinions) {
-    if (opinion.text.empty() || !printed_opinions_.insert(opinion.exam).second) continue;
-    emit("opinion", json_with(opinion, "parent", exam.exam),
-         fmt::format("{} : {}\n  question de {} : {}\n  réponse de {} : {}", exam.exam,
-                     in_french(Group::purpose, name_of(opinion.purpose)), opinion.asked_by,
-                     opinion.question, opinion.reader, opinion.text));
-    if (exam.has(TaskKind::unsent_revision) && &opinion == &exam.opinions.back())
-      news_.list_tasks();
-  }
-}
-
 Review ReaderConsole::review(const std::string& number, const std::string& word,
                              const std::string& text) {
   Watched& watched = orders_[number];
-  Review out = review_of(watched.order, watched.file, text, word == "rectifier");
+  const bool countersigns = word == "contresigner" && watched.countersign;
+  Review out = review_of(watched.order, watched.file, text, word == "rectifier" || countersigns);
+  if (countersigns) review_countersignature(*watched.countersign, text, out);
+  if (std::string note = destination_note(number); !note.empty() && word == "signer")
+    out.notes.push_back(std::move(note));
   if (word == "rectifier") review_correction(watched.file.report, text, out);
   // From level 11 on, the room refuses it.
   if (word == "completer" && watched.is_withdrawn && client_->welcome().level < Level{11})
@@ -231,6 +270,7 @@ Review ReaderConsole::review(const std::string& number, const std::string& word,
 void ReaderConsole::complete_revision(ReviseReport& revision) {
   const Watched& watched = orders_[place_.exam(revision.exam)];
   revision.revision = watched.revision;
+  revision.seen = confirmed_answers(revision.exam);
   if (!revision.critical.empty() || revision.drops_critical || !is_interactive()) return;
   // Below level 10 the room does not carry a report's critical mark over to its correction.
   if (revision.kind == ReportKind::correction) revision.critical = watched.file.critical;
@@ -241,13 +281,19 @@ void ReaderConsole::complete_revision(ReviseReport& revision) {
 
 void ReaderConsole::refused(const Command& command, const Answer& answer) {
   Console::refused(command, answer);
+  if (answer.reason.why == Why::reviewed_text_changed ||
+      answer.reason.why == Why::cannot_countersign)
+    fetch_exam(exam_of(command), [this](const auto& exam) { print_under_review(exam); });
   if (answer.reason.why != Why::request_changed) return;
   const std::string number = place_.exam(exam_of(command));
   fetch_order(number, [this, number] { print_order_change(number); });
 }
 
-void ReaderConsole::warn_program(const std::string& number, const std::string& text) {
-  const Review found = review_of(orders_[number].order, orders_[number].file, text);
+void ReaderConsole::warn_program(const Errand& errand, const std::string& text) {
+  const std::string& number = errand.exam;
+  Review found =
+      review_of(orders_[number].order, orders_[number].file, text, errand.word == "contresigner");
+  if (!errand.drops_critical) std::erase_if(found.doubts, is_critical_lost);
   const auto warn = [&](const std::string& code, const std::string& what, Json row) {
     row["exam"] = number;
     row["warning"] = code;
@@ -281,9 +327,9 @@ void ReaderConsole::send_from_pipe(const Errand& errand, const std::string& text
     return callback(false);
   }
   if (current_exam_ && place_.exam(current_exam_->exam) == number) {
-    warn_program(number, text);
+    warn_program(errand, text);
   } else {
-    fetch_order(number, [this, number, text] { warn_program(number, text); });
+    fetch_order(number, [this, errand, text] { warn_program(errand, text); });
   }
   errand.send(text, callback);
 }
@@ -301,15 +347,16 @@ void ReaderConsole::write(Errand errand, const std::string& begun) {
   if (revises) errand.what += critical_mark(errand.critical, "");
   errand.review = [this, number, word, drops = errand.drops_critical](const std::string& text) {
     Review out = review(number, word, text);
-    const auto is_loss = [](const auto& one) { return one.code == presentation::critical_lost; };
-    if (!drops && std::erase_if(out.doubts, is_loss) > 0) {
-      out.notes.emplace_back("il reste un RÉSULTAT CRITIQUE (sinon : rectifier-non-critique)");
+    if (!drops && std::erase_if(out.doubts, is_critical_lost) > 0) {
+      out.notes.push_back("il reste un RÉSULTAT CRITIQUE (sinon : " + word + "-non-critique)");
     }
     return out;
   };
   errand.acknowledge = [this, number] { acknowledge_change(number); };
   errand.prepare = [this, number, word, revises](const auto& prepared) {
-    if (current_exam_ && place_.exam(current_exam_->exam) == number) return;
+    if (word == "contresigner") return prepared(orders_[number].countersign->text);
+    if (current_exam_ && place_.exam(current_exam_->exam) == number)
+      return prepared(word == "signer" ? orders_[number].returned.text : std::string());
     fetch_order(number, [this, number, word, revises, prepared] {
       Watched& watched = orders_[number];
       if (revises || !watched.revision) watched.revision = watched.order.revision;

@@ -96,6 +96,11 @@ class Technologists : public Console {
       changes_.erase(event.exam);
       const bool was_to_do = waiting_.erase(event.exam) > 0;
       if (was_to_do) is_given ? given(event.exam) : called_off(event);
+      // A cancellation can also follow a hold, which has taken the exam off the list.
+      if (event.kind == EventKind::exam_cancelled ||
+          (was_to_do && event.kind == EventKind::exam_held))
+        fetch_exam(event.exam,
+                   [this](const auto& row) { show_instructions(row, Role::technologist); });
     }
     const bool is_settled = event.card && !has(event.card->flags, ExamFlag::unacked_change);
     if (is_settled || event.kind == EventKind::change_acked) changes_.erase(event.exam);
@@ -128,8 +133,6 @@ class Technologists : public Console {
     emit_event(event.exam, event.kind, event.text,
                std::string(is_cancelled ? "\aANNULÉ : " : "\aEN ATTENTE : ") +
                    place_.exam(event.exam) + ", ne le réalisez pas (" + noted(event) + ')');
-    if (is_cancelled) return;
-    fetch_exam(event.exam, [this](const auto& row) { show_instructions(row, Role::technologist); });
   }
 
   /// Its hospital's day service reads it.

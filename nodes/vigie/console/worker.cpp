@@ -48,8 +48,9 @@ bool leaves_late_report(EventKind kind) {
 }
 
 bool is_recorded(const Answer& answer) {
-  return answer.code == Errc::ok ||
-         (answer.code == Errc::stale && answer.reason.why != Why::request_changed);
+  const Why why = answer.reason.why;
+  const bool is_held = why == Why::request_changed || why == Why::reviewed_text_changed;
+  return answer.code == Errc::ok || (answer.code == Errc::stale && !is_held);
 }
 
 bool ends_reading(const Answer& answer) {

@@ -70,8 +70,9 @@ void TextEntry::begin(Errand errand, const std::string& begun, const std::string
   is_resumed_ = false;
   if (!confirms_ && has_lines_) return send();
   stage_ = Stage::gathering;
+  if (!has_lines_ && resumes()) return prepare();
   prepare();
-  if (!has_lines_ && resumes()) return;
+  if (stage_ != Stage::gathering) return;  // the errand had a text to start from
   save();
   print_(errand_.what + " : " +
          (has_lines_ ? size_of(text_) + ", continuez" : "tapez-le ou collez-le") +

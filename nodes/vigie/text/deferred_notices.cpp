@@ -8,6 +8,15 @@
 #include "nodes/vigie/text/stored_reports.hpp"
 
 namespace vigie::cli {
+namespace {
+
+/// These can be for the author of a region or of a countersigned text, who is not the exam's
+/// reader.
+bool is_coauthors_task(const replies::TaskRow& task) {
+  return task.task == TaskKind::unread_answer || task.task == TaskKind::unsent_revision;
+}
+
+}  // namespace
 
 void DeferredNotices::query_readings(const std::string& exam) {
   ask<replies::ExamDetail>(exam, [this, exam](const auto& row) {
@@ -25,10 +34,13 @@ void DeferredNotices::print_reading_started(const std::string& exam,
                                             const std::vector<std::string>& all,
                                             const replies::ExamDetail& child) {
   const std::string& number = child.exam;
-  if (!is_final(child.state) || !printed_.insert(number).second) return;
+  const bool has_ended = is_final(child.state) || is_ended_unread(child.state);
+  if (!has_ended || !printed_.insert(number).second) return;
+  const bool is_news = is_final(child.state) && (child.reader != callbacks_.name || awaits(exam));
   const bool is_all =
       std::all_of(all.begin(), all.end(), [&](const auto& one) { return printed_.contains(one); });
   if (is_all) awaited_.erase(exam);
+  if (!is_news) return;
   const std::string_view purpose = name_of(child.purpose.value_or(Purpose::none));
   callbacks_.emit("heard",
                   {{"exam", exam}, {"event", name_of(EventKind::child_read)}, {"text", purpose}},
@@ -74,9 +86,7 @@ Epoch DeferredNotices::held(const std::string& exam) const {
   return at == held_.end() ? Epoch{} : at->second;
 }
 
-void DeferredNotices::query_tasks() {
-  ask<replies::ExamList>("tasks", [this](const auto& reply) { print_tasks(reply, false); });
-}
+void DeferredNotices::query_tasks() { ask_for_tasks(false); }
 
 void DeferredNotices::refresh() {
   for (const std::string& exam : std::set(awaited_)) query_readings(exam);
@@ -138,18 +148,27 @@ void DeferredNotices::print_late_reports(const replies::ExamDetail& exam) {
   if (beside.empty()) beside_.erase(number);
 }
 
-void DeferredNotices::list_tasks() {
-  ask<replies::ExamList>("tasks", [this](const auto& reply) {
-    if (print_tasks(reply, true) == 0) callbacks_.emit("empty", {}, "rien à faire");
+void DeferredNotices::list_tasks() { ask_for_tasks(true); }
+
+void DeferredNotices::ask_for_tasks(bool is_asked) {
+  ask<replies::ExamList>("tasks", [this, is_asked](const auto& reply) {
+    const auto may_be_shared = [&](const replies::ExamRow& row) {
+      return row.reader != callbacks_.name && std::ranges::any_of(row.tasks, is_coauthors_task);
+    };
+    if (std::ranges::none_of(reply.exams, may_be_shared)) return print_tasks(reply, {}, is_asked);
+    ask<replies::ExamList>("mine",
+                           [=, this](const auto& mine) { print_tasks(reply, mine, is_asked); });
   });
 }
 
-int DeferredNotices::print_tasks(const replies::ExamList& reply, bool is_asked) {
+void DeferredNotices::print_tasks(const replies::ExamList& reply, const replies::ExamList& mine,
+                                  bool is_asked) {
   int count = 0;
   for (const auto& row : reply.exams) {
-    if (row.reader != callbacks_.name) continue;
     const std::string& exam = row.exam;
+    const bool is_coauthor = std::ranges::count(mine.exams, exam, &replies::ExamRow::exam) > 0;
     for (const auto& task : row.tasks) {
+      if (row.reader != callbacks_.name && !(is_coauthor && is_coauthors_task(task))) continue;
       const std::string what = fmt::format("{} {} {}", exam, name_of(task.task), task.due_at.value);
       // Only the author of a withdrawn report can write its next version.
       const bool is_new = task.task == TaskKind::new_report;
@@ -163,7 +182,7 @@ int DeferredNotices::print_tasks(const replies::ExamList& reply, bool is_asked) 
                       : task_text(task, exam, {}, Role::reader)));
     }
   }
-  return count;
+  if (is_asked && count == 0) callbacks_.emit("empty", {}, "rien à faire");
 }
 
 void DeferredNotices::print_roster(const replies::ShiftList& reply) {

@@ -65,8 +65,9 @@ class DeferredNotices {
   /// @param all The readings once more of `exam`, `child` among them.
   void print_reading_started(const std::string& exam, const std::vector<std::string>& all,
                              const replies::ExamDetail& child);
-  /// @return how many there are
-  int print_tasks(const replies::ExamList& reply, bool is_asked);
+  void ask_for_tasks(bool is_asked);
+  /// @param mine The reply to that filter, for the exams that a colleague has signed.
+  void print_tasks(const replies::ExamList& reply, const replies::ExamList& mine, bool is_asked);
   void print_late_reports(const replies::ExamDetail& exam);
   void query_late_reports(const std::vector<replies::ExamRow>& rows);
   void print_roster(const replies::ShiftList& reply);

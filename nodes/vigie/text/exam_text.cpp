@@ -46,6 +46,8 @@ class Page {
     for (const auto& one : exam_.to_hospital) out_ << instruction_line(one, language()) << '\n';
     write_tasks();
     for (const std::string& line : message_lines(exam_, language())) out_ << line << '\n';
+    for (const std::string& line : message_lines(with_parent_messages(exam_), language()))
+      out_ << exam_.parent << ", " << line << '\n';
     write_timeline();
     write_reports();
     std::string all = printable(out_.str());
@@ -125,7 +127,8 @@ class Page {
     }
     if (const auto text = checklist_text(exam_, language()); !text.empty()) out_ << text << '\n';
     if (exam_.critical_result) {
-      out_ << critical_line(exam_, language()) << '\n';
+      out_ << critical_line(exam_, language()) << marks_text(*exam_.critical_result, language())
+           << '\n';
     } else if (!exam_.critical.empty()) {
       out_ << critical("critical result: ", exam_.critical) << '\n';
     }
@@ -186,6 +189,7 @@ class Page {
     if (exam_.parent.empty()) return;
     out_ << named(Group::purpose, name_of(exam_.purpose.value_or(Purpose::none)))
          << say(" on ", " sur ") << exam_.parent << '\n';
+    for (const auto& opinion : exam_.opinions) write_opinion(opinion.exam);
   }
 
   void write_opinion(const std::string& child) {
@@ -193,7 +197,9 @@ class Page {
       if (opinion.exam != child) continue;
       out_ << "  " << label("question", "question") << opinion.question << '\n';
       if (opinion.text.empty()) continue;
-      out_ << "  " << say("answer by ", "réponse de ") << opinion.reader << '\n';
+      out_ << "  " << say("answer by ", "réponse de ") << opinion.reader;
+      if (!opinion.critical.empty()) out_ << ", " << critical("critical: ", opinion.critical);
+      out_ << (opinion.unread_by ? say(", UNREAD", ", NON LUE") : "") << '\n';
       write_quoted(opinion.text);
     }
   }
@@ -203,10 +209,8 @@ class Page {
     for (std::string line; std::getline(lines, line);) out_ << "  | " << line << '\n';
   }
 
-  void write_wording(const std::string& heading, const std::vector<replies::TextRun>& runs) {
-    out_ << "  " << heading << (runs.empty() ? "-" : "");
-    for (const auto& run : runs) out_ << (run.changed ? '[' + run.text + ']' : run.text);
-    out_ << '\n';
+  void write_changes(const std::vector<replies::ReportChange>& changes) {
+    if (!changes.empty()) out_ << changes_text(changes, language()).substr(1) << '\n';
   }
 
   void write_timeline() {
@@ -255,11 +259,12 @@ class Page {
       }
       out_ << (is_withdrawn(exam_, r) ? say(" (withdrawn)", " (retiré)") : "") << '\n';
       if (r.misses_change) write_warning("misses_change");
-      for (const auto& change : presentation::report_changes(exam_, r)) {
-        write_wording(label("before", "avant"), change.before);
-        write_wording(label("after", "après"), change.after);
-      }
+      write_changes(presentation::report_changes(exam_, r));
       write_quoted(r.text);
+      if (!r.drafted_by) continue;
+      out_ << "  " << say("countersigned; drafted by ", "contresigné ; rédigé par ")
+           << *r.drafted_by << '\n';
+      write_changes(presentation::draft_changes(r));
     }
     for (const auto& d : exam_.deliveries) {
       const bool is_preliminary =
@@ -316,6 +321,26 @@ std::string decision_text(const replies::RoutingDecision& decision) {
 
 std::string exam_text(const replies::ExamDetail& exam, Language language) {
   return Page(exam, language).text();
+}
+
+std::string changes_text(const std::vector<replies::ReportChange>& changes, Language language) {
+  std::string text;
+  const auto add = [&](const char* heading, const std::vector<replies::TextRun>& runs) {
+    text += fmt::format("\n  {}{}", heading, runs.empty() ? "-" : "");
+    for (const auto& run : runs) text += run.changed ? '[' + run.text + ']' : run.text;
+  };
+  for (const replies::ReportChange& change : changes) {
+    add(language == Language::french ? "avant : " : "before: ", change.before);
+    add(language == Language::french ? "après : " : "after: ", change.after);
+  }
+  return text;
+}
+
+replies::ExamDetail with_parent_messages(const replies::ExamDetail& reading) {
+  replies::ExamDetail original;
+  original.exam = reading.parent;
+  original.messages = reading.parent_messages;
+  return original;
 }
 
 std::string why_text(const replies::Explanation& why, const replies::ExamDetail& exam) {

@@ -10,6 +10,12 @@ namespace vigie::cli {
 /// Lines, the last without its end.
 std::string exam_text(const replies::ExamDetail& exam, Language language);
 
+/// To append to a line: each passage before and after, with the changed words in brackets.
+std::string changes_text(const std::vector<replies::ReportChange>& changes, Language language);
+
+/// The original exam of a further reading, with only its number and its messages.
+replies::ExamDetail with_parent_messages(const replies::ExamDetail& reading);
+
 /// In French: which reader got the exam and why, or what it is waiting for.
 std::string why_text(const replies::Explanation& why, const replies::ExamDetail& exam);
 

@@ -65,6 +65,7 @@ constexpr TypedWord typed_words[] = {
     {"reader", "attribution"},
     {"report", "lecture"},
     {"final_report", "signature"},
+    {"colleague", "confrere"},
     {"delivery", "reception"},
     {"filing", "integration"},
     {"instruction", "consigne"},
@@ -169,7 +170,8 @@ std::string task_typed(std::string_view name, const std::string& exam, Role hear
     return "fait " + exam + " remise COMMENTAIRE : un envoi refusé ne sera plus retenté";
   const bool needs_look = name == "settle_late" || name == "review_local" ||
                           name == "local_conflict" || name == "refused_message" ||
-                          name == "unapproved_scan" || name == "wrong_chart" || name == "ai_result";
+                          name == "unapproved_scan" || name == "wrong_chart" ||
+                          name == "ai_result" || name == "unread_answer";
   return fmt::format("{}fait {} {} COMMENTAIRE", needs_look ? "voir " + exam + ", puis " : "", exam,
                      task_word(name));
 }
@@ -313,6 +315,7 @@ std::string warnings_text(ExamFlag flags) {
 std::string state_text(const replies::ExamRow& exam, Group wording) {
   const bool is_second = !exam.parent.empty();  // it is sent to nobody
   if (is_second && exam.state == ExamState::delivered) return "signé, pour l'examen d'origine";
+  if (exam.submitted && wording == Group::state) return "préliminaire, attend un confrère";
   const bool is_withdrawn = exam.has(TaskKind::new_report);
   return is_withdrawn ? in_french(Group::task, name_of(TaskKind::new_report))
                       : in_french(wording, exam.extras.name("state", exam.state));

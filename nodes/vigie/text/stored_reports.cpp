@@ -96,8 +96,16 @@ bool has_report(const replies::ExamDetail& exam, ReportId report) {
 }
 
 bool has_text(const replies::ExamDetail& exam, const std::string& author, const Draft& draft) {
+  const auto is_region = [&](const replies::RegionRow& one) {
+    return one.author == author && one.text == draft.text;
+  };
+  if ((exam.submitted || is_final(exam.state)) && std::ranges::any_of(exam.regions, is_region))
+    return true;
   return std::ranges::any_of(exam.reports, [&](const replies::ReportRow& one) {
-    const bool is_enough = one.kind != ReportKind::preliminary || draft.word == "preliminaire";
+    if (one.drafted_by == author && (one.draft == draft.text || one.text == draft.text))
+      return true;
+    const bool is_enough =
+        one.kind != ReportKind::preliminary || draft.word == "preliminaire" || exam.submitted;
     return is_enough && !one.held && one.author == author && one.text == draft.text;
   });
 }

@@ -67,6 +67,25 @@ std::string contact_text(const replies::ExamRow& exam, const replies::WaitRow& w
   }
 }
 
+UtcTime newest_mark_at(const replies::ExamRow& exam) {
+  const bool has_marks = exam.critical_result && !exam.critical_result->marks.empty();
+  return has_marks ? exam.critical_result->marks.back().at : UtcTime{};
+}
+
+std::string mark_line(const replies::CriticalMarkRow& mark, Language language) {
+  const bool is_french = language == Language::french;
+  std::vector<std::string> parts = {mark.finding, mark.author, seconds_text(mark.at)};
+  if (mark.purpose)
+    parts.push_back(presentation::label(Group::purpose, name_of(*mark.purpose), language));
+  if (mark.settled) parts.emplace_back(is_french ? "transmis" : "passed on");
+  if (mark.outdated)
+    parts.emplace_back(is_french ? "AVANT UNE MODIFICATION DE LA DEMANDE"
+                                 : "BEFORE THE REQUEST CHANGED");
+  if (!mark.text.empty())
+    parts.push_back((is_french ? "ABSENT DU COMPTE RENDU : " : "NOT IN THE REPORT: ") + mark.text);
+  return on_one_line(support::join_filled(parts, ", "));
+}
+
 std::string told_text(const replies::CriticalRow& result, bool is_french) {
   if (!result.settled) return is_french ? "PAS ENCORE TRANSMIS" : "NOT YET PASSED ON";
   std::string text = is_french ? "accusé" : "acknowledged";
@@ -102,9 +121,11 @@ std::vector<DueWaits::Notice> DueWaits::take(const std::vector<replies::ExamRow>
       if (task && !task->say.empty()) now.last_to_say = task->say.back().text;
       if (task && task->task == TaskKind::call_technologist && !exam.to_hospital.empty())
         now.instruction = exam.to_hospital.back().number;
+      if (task && task->task == TaskKind::critical_result) now.marked_at = newest_mark_at(exam);
       if (const auto old = before.find(key); old != before.end()) {
-        const auto& [stage, instruction, last_to_say] = old->second;
-        const bool has_more = now.instruction > instruction || now.last_to_say != last_to_say;
+        const auto& [stage, instruction, last_to_say, marked_at] = old->second;
+        const bool has_more = now.instruction > instruction || now.last_to_say != last_to_say ||
+                              now.marked_at != marked_at;
         if (now.stage <= stage && !has_more) continue;
       } else if (task && wait.stage == WaitStage::owner) {
         alert = alert_of_new_task(key, *task, alert);
@@ -232,6 +253,14 @@ std::string critical_line(const replies::ExamDetail& exam, Language language) {
        result.phone.empty() ? "" : (is_french ? "rappel " : "call back ") + result.phone,
        told_text(result, is_french)},
       is_french ? " ; " : "; "));
+}
+
+std::string marks_text(const replies::CriticalRow& result, Language language) {
+  if (result.marks.size() == 1 && result.marks.front().text.empty()) return {};
+  std::string text;
+  for (const replies::CriticalMarkRow& mark : result.marks)
+    text += "\n  " + mark_line(mark, language);
+  return text;
 }
 
 }  // namespace vigie::cli

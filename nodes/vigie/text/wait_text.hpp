@@ -35,6 +35,7 @@ class DueWaits {
     replies::WaitStage stage;
     std::uint32_t instruction = 0;  ///< the newest
     std::string last_to_say = {};
+    UtcTime marked_at = {};  ///< of the newest critical mark
   };
   Alert alert_of_new_task(const Key& key, const replies::TaskRow& task, Alert alert) const;
 
@@ -65,5 +66,8 @@ std::string instruction_line(const replies::InstructionRow& instruction, Languag
 /// The finding, the patient, the call-back number, and who was told by whom and when. Empty if the
 /// exam has no `critical_result`.
 std::string critical_line(const replies::ExamDetail& exam, Language language);
+/// To append to it: a line for each mark, with its text if the report lacks it. Empty if the only
+/// mark is the report's.
+std::string marks_text(const replies::CriticalRow& result, Language language);
 
 }  // namespace vigie::cli

@@ -1,7 +1,5 @@
 """Waits, instructions to a hospital and critical results, at the consoles of every role."""
 import json
-from collections.abc import Callable, Iterator
-from pathlib import Path
 
 import pytest
 
@@ -10,30 +8,9 @@ from support.clock import Clock
 from support.nodes import Nodes
 from support.ris import Ris
 from support.staff import DUTY_HEAD, NEURO_READER, REGULATOR, REQUESTER, TECHNOLOGIST
-from support.terminal import Screen
+from support.terminal import OpenConsole, enter, read
 
 pytestmark = pytest.mark.waits
-OpenConsole = Callable[[int, str], Screen]
-
-
-@pytest.fixture
-def console(federation: Nodes) -> Iterator[OpenConsole]:
-    screens = []
-
-    def open_console(person: int, subcommand: str) -> Screen:
-        screens.append(Screen(federation, subcommand, person=Path(federation.person(person)).stem))
-        screens[-1].sees("session ouverte")
-        return screens[-1]
-
-    yield open_console
-    for screen in screens:
-        screen.end()
-
-
-def enter(screen: Screen, line: str, awaited: str) -> None:
-    start = len(screen.shown)
-    screen.type(line + "\r")
-    screen.sees(awaited, start)
 
 
 def receipts(federation: Nodes, exam: str) -> dict[str, str]:
@@ -45,12 +22,6 @@ def regulated_stroke(federation: Nodes, ris: Ris) -> str:
     exam: str = ris.order("TDM alerte AVC", "AVC, hémiplégie depuis une heure")
     federation.vigie("regulate", "--auto", "--count", "1")
     return exam
-
-
-def read(reader: Screen, exam: str) -> Screen:
-    reader.sees(f"examen proposé : {exam}")
-    enter(reader, "accepter", f"lecture de {exam}")
-    return reader
 
 
 def test_a_forgotten_stroke_sounds_for_the_duty_head_and_not_for_its_reader(
@@ -108,6 +79,22 @@ def test_opening_an_exam_does_not_confirm_its_hold(federation: Nodes, ris: Ris, 
     enter(requester, f"vu {exam}", "consignes vues")
 
 
+@pytest.fixture
+def without_results_feed(new_federation: Nodes) -> None:
+    new_federation.edit("directory.toml", (r'(?m)^recipients = \["ch-gap-ris"\].*', ""))
+
+
+@pytest.mark.usefixtures("without_results_feed")
+def test_a_technologist_confirms_a_cancellation(federation: Nodes, ris: Ris, console: OpenConsole) -> None:
+    exam = regulated_stroke(federation, ris)
+    technologist = console(TECHNOLOGIST, "acquire")
+    technologist.sees(exam)
+    federation.vigie("duty", "--say", f"abandonner {exam} transféré")
+    technologist.sees(f"{exam} : CONSIGNE, EXAMEN ANNULÉ : transféré")
+    enter(technologist, f"vu {exam}", "consignes vues")
+    assert receipts(federation, exam)["cancellation"] == "acknowledged"
+
+
 @pytest.mark.parametrize("worker, receipt", [("acquire", "acknowledged"), ("regulate", "phoned")])
 def test_automatic_workers_leave_no_instruction_pending(
         federation: Nodes, ris: Ris, worker: str, receipt: str) -> None:
@@ -138,5 +125,5 @@ def test_a_reader_phones_a_critical_result_before_the_next_offer(
     for line, awaited in ((f"completer-critique {exam} EP Embolie", "termine"), (".", "oui / non")):
         enter(reader, line, awaited)
     enter(reader, "oui", "PAS ENCORE TRANSMIS")
-    enter(regulator, f"dire {exam} Dr Roux hémorragie", "le résultat a changé")
+    enter(regulator, f"dire {exam} Dr Roux hémorragie", "RESTE À TÉLÉPHONER")
     enter(regulator, f"dire {exam} Dr Roux embolie", "dit à Dr Roux")

@@ -33,6 +33,16 @@ TEST(Alerts, TheDutyHeadSeesEveryHoldButAnAnnouncement) {
   EXPECT_EQ(alert_of(held, Role::duty_head), Alert::none);
 }
 
+TEST(Alerts, EachCriticalMarkSoundsOnceForTheRegulator) {
+  EventAlerts alerts(Role::regulator, user);
+  Event mark = event_about_exam(EventKind::critical_raised);
+  EXPECT_EQ(alerts.take(event_about_exam(EventKind::task_opened, "critical_result")), Alert::chime);
+  EXPECT_EQ(alerts.take(mark), Alert::none);
+  mark.index = {9};
+  EXPECT_EQ(alerts.take(mark), Alert::chime) << "the task is open already";
+  EXPECT_EQ(alert_of(mark, Role::duty_head), Alert::notice);
+}
+
 TEST(Alerts, ReferredTextIsSilentUntilItIsOverdueAndSilencesNoStop) {
   EventAlerts alerts(Role::regulator, user);
   const Event task = event_about_exam(EventKind::task_opened, "review_change");

@@ -235,6 +235,30 @@ TEST(Actions, AnExamIsItsReadersAndThenOffersOnlyASecondOpinion) {
   EXPECT_EQ(find_action(shown, ActionName::ask_read)->fields[0].options, Names{"second_opinion"});
 }
 
+TEST(Actions, TheAuthorOfARegionOrOfACountersignedDraftCanReviseAndPhone) {
+  for (const bool is_split : {true, false}) {
+    Night night(is_split ? three_centres() : with_options(three_centres()));
+    Actor &anne = night.read(p_anne), &bruno = night.read(p_bruno);
+    const ExamId exam = night.being_read("1", anne);
+    anne.away();
+    if (is_split) anne.say(AskRead{exam, Purpose::region, {}, Region::chest, p_bruno, false, "?"});
+    ASSERT_EQ(anne.sign(exam, 1).reason.why, Why::kept_preliminary);
+    const ExamId child = night.exam(exam).children.at(0);
+    bruno.free();
+    ASSERT_EQ(bruno.accept_offer(child).code, Errc::ok);
+    Sign sign{child, night.exam(child).epoch, {2}, "pneumothorax"};
+    const auto reading = details_for(night.room, night.exam(child), {p_bruno, Role::reader});
+    if (reading.countersign) sign.countersigns = reading.countersign->index;
+    ASSERT_EQ(bruno.say(sign).code, Errc::ok);
+    const User author{is_split ? p_bruno : p_anne, Role::reader};
+    expect_offered(night, exam, author, ActionName::revise_report, true);
+    expect_offered(night, exam, author, ActionName::tell_result, true);
+    const auto shown = details_for(night.room, night.exam(exam), author);
+    EXPECT_EQ(find_action(shown, ActionName::tell_result)->fixed.at("seen"),
+              shown.result_index.value);
+  }
+}
+
 TEST(Actions, AReaderWhoHasLostAnExamCanStillRecordACall) {
   Night night;
   const ExamId exam = night.being_read("1", night.read(p_anne));
