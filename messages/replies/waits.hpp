@@ -103,7 +103,7 @@ struct InstructionRow : CallItem {
 struct CriticalMarkRow {
   std::string finding;
   DirectoryName author;
-  Purpose purpose = Purpose::none;  ///< Empty for a text on the exam itself.
+  std::optional<Purpose> purpose;  ///< Absent for a text on the exam itself.
   UtcTime at;
   bool settled = false;
   bool outdated = false;  ///< Its text was written before the request changed. @sparse

@@ -115,6 +115,9 @@ Filter filter_for(const Directory& directory, const Queue& queue, const Exam& ex
   const bool is_excluded =
       std::find(excluded.begin(), excluded.end(), reader.person) != excluded.end();
   if (is_excluded) return Filter::excluded;
+  const bool has_given_it_away =
+      exam.purpose == Purpose::region && reader.submitted && exam.parent == reader.submitted;
+  if (has_given_it_away && !exam.reserved_for) return Filter::excluded;
   return ends_in_time(directory, exam, reader) ? Filter::eligible : Filter::shift_end;
 }
 

@@ -14,6 +14,9 @@
 
 namespace vigie::routing {
 
+/// From this level on, the paediatric skill is preferred like any other, and no longer required.
+inline constexpr Level level_of_paediatric_preference{12};
+
 /// A reader as routing sees him.
 struct ReaderView {
   PersonId person;
@@ -35,6 +38,7 @@ struct ReaderView {
   bool off_roster = false;              ///< others are on the roster now, he is not
   UtcTime shift_until;                  ///< by the roster; 0: it does not say
   bool may_read_children = false;       ///< without the paediatric skill; from level 12 on
+  ExamId submitted;                     ///< signed, and waiting for colleagues
   bool operator==(const ReaderView&) const = default;
 };
 

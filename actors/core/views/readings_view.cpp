@@ -88,8 +88,9 @@ std::vector<replies::CriticalMarkRow> mark_rows(const View& v, const Exam& exam)
   std::vector<replies::CriticalMarkRow> rows;
   rows.reserve(exam.critical_marks.size());
   for (const CriticalMark& mark : exam.critical_marks) {
-    rows.push_back({mark.finding, v.person(mark.author), mark.purpose, v.utc(mark.at),
-                    room::is_settled(exam, mark), mark.revision == 0,
+    rows.push_back({mark.finding, v.person(mark.author),
+                    mark.purpose == Purpose::none ? std::nullopt : std::optional(mark.purpose),
+                    v.utc(mark.at), room::is_settled(exam, mark), mark.revision == 0,
                     unsent_text_of(v, exam, mark)});
   }
   return rows;

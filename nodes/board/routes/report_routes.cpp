@@ -81,7 +81,8 @@ Exam printed_record(const replies::ExamDetail& exam, const Directory& directory)
   }
   if (exam.critical_result) {
     for (const replies::CriticalMarkRow& mark : exam.critical_result->marks)
-      record.critical_marks.push_back({mark.finding, {}, {}, mark.purpose, {}, {mark.at.value}});
+      record.critical_marks.push_back(
+          {mark.finding, {}, {}, mark.purpose.value_or(Purpose::none), {}, {mark.at.value}});
   }
   for (const replies::ReportRow& row : exam.reports) {
     record.reports.push_back(signed_text_of(row, directory));

@@ -144,7 +144,10 @@ class Reading final : public Robot {
   }
 
   void is_signed(const Sign& sign, const Answer& answer) {
-    if (answer.reason.why == Why::kept_preliminary) submitted_[sign.exam] = sign;
+    if (answer.reason.why == Why::kept_preliminary) {
+      submitted_[sign.exam] = sign;
+      if (flags_.accept_at_once) session_->send(SetReader{mode_, accept_mode()});
+    }
     if (ends_reading(answer)) {
       finished_ = sign.epoch;
     } else if (card_->epoch == sign.epoch) {

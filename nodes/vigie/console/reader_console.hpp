@@ -65,7 +65,6 @@ class ReaderConsole : public Console {
     std::string number;
     Sign sign;
     bool is_latest = true;  ///< the console has shown no other exam since
-    bool is_final = false;
     std::optional<std::pair<Json, std::string>> notice = {};  ///< see withholds_notice()
   };
 
@@ -215,8 +214,6 @@ class ReaderConsole : public Console {
   /// @return False if the text is for no submitted exam. Nothing is sent then.
   bool sign_again(const std::string& text, const std::string& critical,
                   const std::function<void(bool)>& callback);
-  void correct_submission(const Sign& first, const std::string& text, const std::string& critical,
-                          const std::function<void(bool)>& callback);
 
   // In reader_local.cpp.
   CommandTable local_commands() override;

@@ -12,15 +12,9 @@
 #include "nodes/vigie/console/reader_console.hpp"
 
 namespace vigie::cli {
-namespace {
-
-bool is_own_region_offered(const ReaderState& state, ExamId exam) {
-  return state.is_offered() && state.card->parent == exam;
-}
-
-}  // namespace
 
 bool ReaderConsole::is_submission(const Answer& answer) const {
+  if (!is_interactive() && shown_.accept == AcceptMode::automatic) return false;
   return answer.reason.why == Why::kept_preliminary && answer.code != Errc::limit_reached &&
          room::levels::frees_waiting_author(client_->welcome().level);
 }
@@ -39,8 +33,7 @@ void ReaderConsole::on_submitted(const Sign& command, const Answer& answer) {
   const std::string number = place_.exam(command.exam);
   forget_submission(command.exam);
   if (submissions_.size() >= submissions_max) submissions_.erase(submissions_.begin());
-  const bool is_latest =
-      shown_.exam() == command.exam || is_own_region_offered(shown_, command.exam);
+  const bool is_latest = shown_.exam() == command.exam;
   submissions_.push_back({number, command, is_latest});
   last_signed_ = command;
   news_.asked(number);
@@ -49,15 +42,14 @@ void ReaderConsole::on_submitted(const Sign& command, const Answer& answer) {
        fmt::format("{0} : signé et ENVOYÉ COMME PRÉLIMINAIRE, en attendant la lecture d'un "
                    "confrère. Vous êtes libre ; d'ici là, tardif {0} TEXTE remplace votre texte",
                    number));
+  if (shown_.accept == AcceptMode::automatic) session_->send(SetReader{shown_.mode, shown_.accept});
   show_exam(shown_);
   prompt_call(command);
 }
 
-/// The author may be offered a region of their own exam, which counts only once it is accepted.
 void ReaderConsole::note_next_exam(const ReaderState& state, bool is_new) {
   for (SubmittedText& one : submissions_) {
-    if (is_new || state.exam() != one.sign.exam)
-      one.is_latest &= is_own_region_offered(state, one.sign.exam);
+    if (is_new || state.exam() != one.sign.exam) one.is_latest = false;
   }
 }
 
@@ -71,7 +63,6 @@ void ReaderConsole::end_submission(const Event& event) {
     if (!is_current_exam) print_taken(event, ", que vous aviez signé,");
     return;
   }
-  submitted->is_final = true;
   if (is_current_exam && current_exam_->signing) return;
   emit("final", {{"exam", number}},
        fmt::format("{0} : le compte rendu est devenu DÉFINITIF (voir {0})", number));
@@ -101,26 +92,8 @@ bool ReaderConsole::sign_again(const std::string& text, const std::string& criti
   if (repeats && (meant == submissions_.end() || !has_text(*meant)))
     meant = std::ranges::find_if(submissions_, has_text);
   if (meant == submissions_.end() || (current_exam_ && !repeats)) return false;
-  if (meant->is_final && !repeats) {
-    correct_submission(meant->sign, text, critical, callback);
-  } else {
-    sign({meant->sign.exam, meant->sign.epoch}, text, critical, callback);
-  }
+  sign({meant->sign.exam, meant->sign.epoch}, text, critical, callback);
   return true;
-}
-
-void ReaderConsole::correct_submission(const Sign& first, const std::string& text,
-                                       const std::string& critical,
-                                       const std::function<void(bool)>& callback) {
-  ReviseReport command{first.exam, ReportId{client::draw_id()}, ReportKind::correction, text};
-  command.critical = critical;
-  complete_revision(command);
-  send(*session_, command, [this, first, command, callback](const Answer& answer) {
-    const bool is_sent = answer.code == Errc::ok;
-    is_sent ? print_signed(first, answer) : refused(command, answer);
-    if (is_sent) forget_submission(first.exam);
-    callback(is_sent || answer.code == Errc::kept);
-  });
 }
 
 void ReaderConsole::write_again(const TypedLine& line, const std::string& begun,

@@ -28,10 +28,10 @@ def new_federation(new_federation: Nodes) -> Nodes:
 
 @pytest.fixture
 def program(federation: Nodes) -> Iterator[OpenProgram]:
-    """A reader's console on a pipe, which accepts every exam."""
+    """A reader's console on a pipe."""
     with contextlib.ExitStack() as stack:
-        def start(person: int, *flags: str) -> Desk:
-            desk = Desk(federation, "read", "--person", str(person), "--accept-at-once", *flags)
+        def start(person: int, *flags: str, at_once: bool = True) -> Desk:
+            desk = Desk(federation, "read", "--person", str(person), *["--accept-at-once"] * at_once, *flags)
             stack.callback(desk.end)
             return desk
 
@@ -158,11 +158,15 @@ def test_a_second_opinion_reaches_whoever_asked(ris: Ris, console: OpenConsole) 
 
 
 def test_a_program_that_signs_again_never_signs_the_next_exam(ris: Ris, program: OpenProgram) -> None:
-    exam, resident = scanned(ris), program(RESIDENT)
+    exam, resident = scanned(ris), program(RESIDENT, at_once=False)
+    resident.hears("offered", exam=exam)
+    resident.type("accepter")
     resident.hears("reading", exam=exam)
     resident.type(f"signer {NORMAL}")
     resident.hears("refused", exam=exam, why="kept_preliminary")
     following = scanned(ris)
+    resident.hears("offered", exam=following)
+    resident.type("accepter")
     resident.hears("reading", exam=following)
     senior = program(SENIOR)
     senior.hears("countersign", text=NORMAL)
@@ -174,11 +178,22 @@ def test_a_program_that_signs_again_never_signs_the_next_exam(ris: Ris, program:
     senior.type("contresigner --tel-quel")
     resident.hears("countersigned", exam=exam)
     assert not resident.seen("heard", event="ChildRead")
-    resident.type(f"signer {BLEED}")
-    resident.hears("signed", exam=exam, code="ok")
     assert (versions(ris, exam), details(ris, following)["reports"]) == ([BLEED], [])
     resident.type(f"signer {NORMAL}")
     resident.hears("submitted", exam=following)
+
+
+def test_a_program_without_offers_keeps_its_exam_until_the_review(ris: Ris, program: OpenProgram) -> None:
+    exam, resident = scanned(ris), program(RESIDENT)
+    resident.hears("reading", exam=exam)
+    resident.type(f"signer {NORMAL}")
+    resident.hears("refused", exam=exam, why="kept_preliminary")
+    senior = program(SENIOR)
+    senior.hears("countersign")
+    following = scanned(ris)
+    assert details(ris, following)["state"] == "READY"
+    senior.type("contresigner --tel-quel")
+    resident.hears("offered", exam=following)
 
 
 @pytest.mark.parametrize("answer", ["signer Même avis.", "contresigner --tel-quel"])

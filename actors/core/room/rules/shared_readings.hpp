@@ -39,6 +39,11 @@ void join_regions(Context& ctx, Exam& exam, const Exam& local);
 inline bool is_submitted(const Exam& exam) { return static_cast<bool>(exam.submission.since); }
 /// Frees the reader, whose signed text has gone out as preliminary. The exam stays theirs.
 void submit_report(Context& ctx, Exam& exam);
+/// The exam's reader gets exams without an offer. Their program may be about to sign this one
+/// again, and could sign that text for the next patient, so they are not freed before they ask.
+bool accepts_at_once(const State& state, const Exam& exam);
+/// Call when a reader sets their mode.
+void submit_on_request(Context& ctx, const Session& reader);
 /// Once no mandatory reading is open, makes the report final or returns it to its author.
 void advance_submission(Context& ctx, Exam& exam);
 /// Call when a child exam has ended without adding to its parent's report.

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <numeric>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "actors/core/room/state/savepoint.hpp"
 #include "messages/types/base/limits.hpp"
 #include "messages/types/exam_number.hpp"
@@ -394,6 +393,7 @@ routing::ReaderView State::indexed_view_of(const Session& s) const {
   }
   view.free = is_open_reader(s);
   view.only_vital = static_cast<bool>(s.suspended);
+  view.submitted = s.submitted;
   view.idle_since = s.idle_since;
   view.shift_start = s.shift_start;
   view.units = s.units;
@@ -412,7 +412,7 @@ State::SiteNow State::now_of(SiteId site) const {
 void State::bring_up_to_date(routing::ReaderView& view, const SiteNow& door,
                              const SiteNow& site) const {
   view.reachable = door.is_reachable;
-  view.may_read_children = levels::prefers_paediatric_reader(scalars_.level);
+  view.may_read_children = scalars_.level >= routing::level_of_paediatric_preference;
   view.utc = utc();
   view.site_busy_percent = site.busy_percent;
   view.site_degraded = site.is_degraded;

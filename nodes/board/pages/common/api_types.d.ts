@@ -2313,8 +2313,8 @@ export type CriticalResult = {
 export type CriticalMark = {
   finding: string;
   author: DirectoryName;
-  /** Empty for a text on the exam itself. */
-  purpose: Purpose;
+  /** Absent for a text on the exam itself. */
+  purpose?: Purpose;
   at: Timestamp;
   settled: boolean;
   /** Its text was written before the request changed. */

@@ -44,12 +44,13 @@ Answer on_set_reader(Context& ctx, const SetReader& command) {
   session.accept = command.accept;
   set_mode(ctx, session, command.mode);
   const bool is_off = session.mode != ReaderMode::free;
-  if (is_off) session.submitted = {};  // an exam does not return to a reader who is away
+  session.submitted = {};  // if that exam returns, it does so as an offer
   if (is_off && levels::takes_offer_from_who_pauses(ctx.level())) {
     ctx.state.reindex(session);
     withdraw_offer(ctx, session.id, "away");
     if (!session.exam) return_set_aside(ctx, session.id);
   }
+  submit_on_request(ctx, session);
   assign_reader(ctx, session.id);
   Answer answer;
   answer.exam = session.exam;

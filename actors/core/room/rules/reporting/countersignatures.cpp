@@ -90,6 +90,8 @@ void sign_first_report(Context& ctx, Exam& exam, const Exam& review, Report repo
   };
   if (std::ranges::any_of(open_children(ctx.state, exam), is_awaited))
     return send_preliminary(ctx, exam, std::move(report));
+  if (accepts_at_once(ctx.state, exam))
+    ctx.state.edit_session(exam.reader_session).accept = AcceptMode::manual;
   validate(ctx, exam, std::move(report));
   review_results(ctx, exam);
 }

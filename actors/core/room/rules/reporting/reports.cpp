@@ -30,6 +30,19 @@ bool may_be_outdated(const Exam& exam, const Report& text) {
   return is_unseen;
 }
 
+/// Below level 12 the exam's reader signed last, with a text that took in the regions. By now the
+/// last region has made the report final, so that text corrects it.
+bool follows_joined_report(const Context& ctx, const Exam& exam, const Sign& command) {
+  const RegionText* main = main_text(exam);
+  if (!main || main->text.author != ctx.by || main->edited_by || ctx.written) return false;
+  if (!is_final(exam.state)) return false;
+  const Report& newest = exam.reports.back();
+  const bool is_completed_by_region =
+      newest.kind == ReportKind::final_ && newest.index > main->text.index;
+  const bool is_same_assignment = command.epoch == exam.epoch || command.epoch == Epoch{};
+  return is_completed_by_region && is_same_assignment && has_space_for_text(exam);
+}
+
 Refusal check_text(const Attempt& ctx, const std::string& text) {
   if (text.size() > limits::report_bytes) return refuse(Errc::too_large);
   const bool is_rtf =
@@ -132,6 +145,7 @@ Answer on_sign(Context& ctx, const Sign& command) {
     Exam& exam = ctx.state.edit_exam(command.exam);
     if (command.countersigns && levels::frees_waiting_author(ctx.level()))
       return countersign(ctx, exam, std::move(report), command);
+    if (follows_joined_report(ctx, exam, command)) report.kind = ReportKind::correction;
     if (command.seen && admission_of(ctx, exam, report) != Admission::late)
       mark_answers_read(ctx, exam, Role::reader, command.seen);
     return admit_report(ctx, exam, std::move(report), command.revision);

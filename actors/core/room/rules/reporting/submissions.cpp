@@ -15,6 +15,18 @@
 namespace vigie::room {
 namespace {
 
+bool awaits_colleague(const Context& ctx, const Exam& exam) {
+  return levels::frees_waiting_author(ctx.level()) && exam.state == ExamState::preliminary &&
+         has_open_mandatory(ctx.state, exam);
+}
+
+void free_author(Context& ctx, Exam& exam, LogIndex signed_at) {
+  take_from_reader(ctx, exam);
+  exam.submission = {signed_at};
+  ctx.state.edit_session(exam.reader_session).submitted = exam.id;
+  next_for(ctx, exam.reader_session);
+}
+
 /// An author who has had no other exam since gets it back at once, and any other gets an offer.
 void return_to_author(Context& ctx, Exam& exam) {
   const Session* session = ctx.state.sessions().find(exam.reader_session);
@@ -66,15 +78,24 @@ Answer reply_to_countersigned(const Exam& exam, const Countersignature& signatur
 }  // namespace
 
 void submit_report(Context& ctx, Exam& exam) {
-  if (!levels::frees_waiting_author(ctx.level()) || exam.state != ExamState::preliminary ||
-      !has_open_mandatory(ctx.state, exam))
-    return;
-  const bool was_submitted = is_submitted(exam);
-  if (!was_submitted) take_from_reader(ctx, exam);
-  exam.submission = {ctx.index};
-  if (was_submitted) return;
-  ctx.state.edit_session(exam.reader_session).submitted = exam.id;
-  next_for(ctx, exam.reader_session);
+  if (!awaits_colleague(ctx, exam)) return;
+  if (is_submitted(exam)) {
+    exam.submission = {ctx.index};
+  } else if (!accepts_at_once(ctx.state, exam)) {
+    free_author(ctx, exam, ctx.index);
+  }
+}
+
+void submit_on_request(Context& ctx, const Session& reader) {
+  const Exam* exam = ctx.state.exams().find(reader.exam);
+  if (!exam || !awaits_colleague(ctx, *exam) || !accepts_at_once(ctx.state, *exam)) return;
+  const RegionText* main = main_text(*exam);
+  free_author(ctx, ctx.state.edit_exam(exam->id), main ? main->text.index : ctx.index);
+}
+
+bool accepts_at_once(const State& state, const Exam& exam) {
+  const Session* reader = state.sessions().find(exam.reader_session);
+  return reader && reader->exam == exam.id && reader->accept == AcceptMode::automatic;
 }
 
 void advance_submission(Context& ctx, Exam& exam) {

@@ -11,6 +11,8 @@ TEST_F(Countersigned, TheReviewersTextIsTheVersionAndTheAuthorIsFreeMeanwhile) {
   bruno.next();
   const ExamId other = night.ready("other");
   EXPECT_EQ(sign(bruno, exam, "normal").reason.why, Why::kept_preliminary);
+  EXPECT_EQ(bruno.in_hand(), exam) << "without offers, the reader must ask";
+  bruno.next();
   EXPECT_EQ(bruno.in_hand(), other);
   EXPECT_EQ(sign(bruno, exam, "normal").code, Errc::not_holder);
   EXPECT_EQ(countersign(take(lea), "haematoma").code, Errc::ok);

@@ -35,6 +35,16 @@ TEST_F(SplitReport, EachTextGoesOutAtOnceInAnyOrderAndTheLastMakesItFinal) {
   } while (std::ranges::next_permutation(order).found);
 }
 
+TEST_F(SplitReport, AProgramThatSignsAfterTheRegionCorrectsItsOwnText) {
+  exam = night.being_read("1", anne);
+  ask(anne, Purpose::region);
+  sign(anne, exam, "normal head");
+  EXPECT_FALSE(anne.in_hand()) << "the region is for a colleague";
+  sign(lea, take(lea), "spleen");
+  EXPECT_EQ(sign(anne, exam, "contusion").code, Errc::ok);
+  EXPECT_TRUE(newest().kind == ReportKind::correction && says("contusion") && says("spleen"));
+}
+
 TEST_F(SplitReport, ACorrectionDropsNeitherAColleaguesTextNorTheirMark) {
   start(anne);
   ask(anne, Purpose::region);
