@@ -26,7 +26,8 @@ import {
   type Values,
 } from './actions';
 import {FormDialog, type FormField, type Option} from './form_dialog';
-import {arrangeProtocols, isDoubtful, Mismatch, NoInjection, RiskList, risksOf} from './protocols';
+import {NoInjection} from './no_injection';
+import {arrangeProtocols, isDoubtful, Mismatch, RiskList, risksOf} from './protocols';
 
 addTexts({
   form_new_result: [

@@ -4,7 +4,6 @@
 import type {Protocol} from '../common/api_types';
 import {addTexts, hasText, language, modalityText, tr} from '../common/labels';
 import type {ProtocolAdvice} from '../common/types';
-import {Check} from '../design/controls';
 import {Icon} from '../design/icons';
 
 addTexts({
@@ -14,7 +13,6 @@ addTexts({
     '{0} est pour {1}, la demande est {2}. L’hôpital recevrait ce protocole-là.',
     '{0} is for {1}, but the request is for {2}. The hospital would receive this protocol.',
   ],
-  protocol_no_injection: ['Ne pas injecter', 'Do not inject'],
   risks_seen: ['J’en ai tenu compte', 'I have taken this into account'],
 });
 
@@ -81,21 +79,5 @@ export function RiskList({risks: {title, items}}: {risks: Risks}) {
         </p>
       ))}
     </div>
-  );
-}
-
-/** The room recognises this sentence and the technologist reads it, so it is never translated. */
-const noInjection = 'Ne pas injecter.';
-
-/** Adds or removes the first sentence of a protocol's instructions. */
-export function NoInjection({value, onChange}: {value: string; onChange: (value: string) => void}) {
-  return (
-    <Check
-      label={tr('protocol_no_injection')}
-      isOn={value.startsWith(noInjection)}
-      onChange={(isOn) =>
-        onChange(isOn ? `${noInjection} ${value}` : value.slice(noInjection.length).trimStart())
-      }
-    />
   );
 }

@@ -3,11 +3,11 @@
 import {useEffect, useRef, useState} from 'react';
 
 import {AskText, reasonBytes} from '../actions/form_dialog';
+import {NoInjection} from '../actions/no_injection';
 import {
   arrangeProtocols,
   isDoubtful,
   Mismatch,
-  NoInjection,
   RiskList,
   risksOf,
   RiskSummary,

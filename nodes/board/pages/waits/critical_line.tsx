@@ -3,7 +3,7 @@
 import './waits.css';
 
 import type {CriticalMark, CriticalResult} from '../common/api_types';
-import {addTexts, hasText, tr} from '../common/labels';
+import {addTexts, tr} from '../common/labels';
 import {patientName} from '../common/patient';
 import {dayAndTime} from '../common/time';
 import type {Exam} from '../common/types';
@@ -59,7 +59,7 @@ function Mark({mark, isKnown, isFolded}: {mark: CriticalMark; isKnown: boolean; 
       {' · ' +
         joined(
           author,
-          hasText('purpose_' + purpose) && tr('purpose_' + purpose),
+          purpose && tr('purpose_' + purpose),
           dayAndTime(at),
           isKnown && tr('critical_known'),
         )}{' '}
