@@ -65,7 +65,8 @@ RECORD(ExamCard, schema::ExamCard,
   OMIT_EMPTY(TEXT(instructions, Instructions, limits::message_bytes))
   OMIT_EMPTY(DATA_LIST(answers, Answers, limits::answers_count, limits::answer_bytes, Answer))
   VALUE(revision, Revision)
-  VALUE(unacked, Unacked))
+  VALUE(unacked, Unacked)
+  VALUE(in_progress, InProgress))
 // clang-format on
 
 static std::shared_ptr<const ExamCard> read_card(schema::ExamCard::Reader wire) {

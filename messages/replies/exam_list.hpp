@@ -131,6 +131,8 @@ struct ExamRow {
 
 /// The names of the flags that replies show.
 std::vector<std::string> flag_names(ExamFlag flags);
+/// The flag for ExamCard::in_progress, which has no bit in ExamFlag.
+inline constexpr const char* in_progress_flag = "in_progress";
 
 struct ExamList {
   LogIndex as_of;

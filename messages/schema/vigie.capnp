@@ -2041,6 +2041,9 @@ struct ExamCard {
   # Starts at 1, and grows with each change that must be reviewed. 0 from an older node.
   unacked @28 :UInt16;
   # What the unacknowledged changes are about, as in Assessment.concerns.
+  inProgress @29 :Bool;
+  # The hospital has reported the start of the scan but not its end, so images may be missing. In
+  # JSON, this is the flag `in_progress`.
 }
 
 enum EventKind {

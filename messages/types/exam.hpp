@@ -447,6 +447,7 @@ struct Exam {
   Submission submission = {};
   std::vector<RegionText> regions = {};
   std::vector<Countersignature> countersignatures = {};  ///< the newest few
+  ScanProgress scan = {};
   bool operator==(const Exam&) const = default;
 };
 
@@ -460,6 +461,10 @@ constexpr bool is_open(const Exam& exam) { return stage_of(exam) < ExamState::va
 /// True once its acquisition has started.
 constexpr bool has_begun(const Exam& exam) {
   return stage_of(exam) > ExamState::protocolled || exam.first_image_at;
+}
+/// True if it has gone to the readers, and its RIS has not yet reported the end of the scan.
+constexpr bool is_read_during_scan(const Exam& exam) {
+  return exam.scan.is_running && stage_of(exam) >= ExamState::ready && is_open(exam);
 }
 
 /// The priors that the order names, then those found in the PACS; at most limits::priors_count.

@@ -66,4 +66,11 @@ struct Imaging {
   bool operator==(const Imaging&) const = default;
 };
 
+/// What the RIS has reported of the scan, from level 12 on (T67).
+struct ScanProgress {
+  bool is_running = false;  ///< between "started" and "done"
+  bool has_paused = false;  ///< its studies became quiet meanwhile, without completing the exam
+  bool operator==(const ScanProgress&) const = default;
+};
+
 }  // namespace vigie

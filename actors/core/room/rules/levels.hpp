@@ -307,5 +307,9 @@ constexpr bool raises_every_mark(Level level) { return level >= Level{12}; }
 constexpr bool tracks_answers(Level level) { return level >= Level{12}; }
 /// For a child, the paediatric skill is preferred like any other, and no longer required.
 constexpr bool prefers_paediatric_reader(Level level) { return level >= Level{12}; }
+/// Between the RIS's "started" and "done", a pause in the images completes only a P0 or P1 (T67).
+constexpr bool awaits_end_of_scan(Level level) { return level >= Level{12}; }
+/// Images that are deleted or unlinked after the report give its author a task (T30).
+constexpr bool reviews_removed_images(Level level) { return level >= Level{12}; }
 
 }  // namespace vigie::room::levels

@@ -28,6 +28,10 @@ template <class F, Is<Imaging> T>
 void fields(F&& f, T& x) {
   f(x.studies, x.rejected, x.priors, x.reported_at, x.is_complete);
 }
+template <class F, Is<ScanProgress> T>
+void fields(F&& f, T& x) {
+  f(x.is_running, x.has_paused);
+}
 template <class F, Is<LocalFacts> T>
 void fields(F&& f, T& x) {
   f(x.room, x.shared, x.shared_order, x.was_held, x.final_through, x.numbers);
@@ -374,7 +378,7 @@ void fields_and_tails(F& f, T& x) {
           x.possible_findings, priors, findings, x.late_text, x.checklist, x.awaits_feed,
           x.instructions_issued, x.to_hospital, x.deferrals, x.lifted_hold, x.critical_marks,
           x.has_open_child, x.answer_for, x.is_answer_unread, x.submission, x.regions,
-          x.countersignatures);
+          x.countersignatures, x.scan);
 }
 
 }  // namespace
