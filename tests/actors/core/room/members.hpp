@@ -51,6 +51,7 @@ BIND_16(17, first, NAMES_16(a))
 BIND_16(33, first, NAMES_16(a), NAMES_16(b))
 BIND_16(49, first, NAMES_16(a), NAMES_16(b), NAMES_16(c))
 BIND_16(65, first, NAMES_16(a), NAMES_16(b), NAMES_16(c), NAMES_16(d))
+BIND_16(81, first, NAMES_16(a), NAMES_16(b), NAMES_16(c), NAMES_16(d), NAMES_16(e))
 #undef BIND
 #undef BIND_4
 #undef BIND_16
