@@ -37,7 +37,9 @@ RECORD(Assessment, schema::Assessment,
   ENUM(impact, Impact)
   VALUE(concerns, Concerns)
   VALUE(changes_filing, ChangesFiling)
-  VALUE(has_new_text, HasNewText))
+  VALUE(has_new_text, HasNewText)
+  VALUE(new_hazards, NewHazards)
+  VALUE(lifted_hazards, LiftedHazards))
 
 RECORD(Checklist, schema::Checklist,
   ENUM(allergy, Allergy)
@@ -331,7 +333,8 @@ RECORD(CloseTask, schema::CloseTask,
   VALUE(exam, Exam)
   ENUM(task, Task)
   NAME(reason, Reason)
-  VALUE(revision, Revision))
+  VALUE(revision, Revision)
+  VALUE(same_patient, SamePatient))
 
 RECORD(LinkOrder, schema::LinkOrder,
   VALUE(exam, Exam)

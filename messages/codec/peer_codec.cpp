@@ -72,7 +72,8 @@ RECORD(SnapshotMeta, RaftBody::SnapshotChunk,
 RECORD(r::SnapshotChunk, RaftBody::SnapshotChunk,
   FLAT(meta)
   VALUE(number, Number)
-  DATA(bytes, Bytes, limits::snapshot_chunk_bytes))
+  DATA(bytes, Bytes, limits::snapshot_chunk_bytes)
+  VALUE(is_compressed, Compressed))
 
 RECORD(r::SnapshotAnswer, RaftBody::SnapshotAnswer,
   VALUE(index, Index)

@@ -30,6 +30,8 @@ inline bool differ(std::string_view one, std::string_view other) {
   return !one.empty() && !other.empty() && one != other;
 }
 
+/// A family name, a given name and a full birth date, and no word that stands in for a name.
+bool has_full_identity(const Identity& who);
 bool shares_given(const Identity& one, const Identity& other);
 /// Their given names are similar, but not two spellings of one name.
 bool may_be_twins(const Identity& one, const Identity& other);

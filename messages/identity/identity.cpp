@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "messages/identity/fields.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::identity {
 namespace {
@@ -32,9 +33,58 @@ bool is_another_unidentified(const Identity& one, const Identity& other) {
   return is_other_sex(one, other) && is_unnamed(one) && is_unnamed(other);
 }
 
+std::string stay_number(std::string_view segment, int field) {
+  const std::string_view value = piece_of(segment, '|', field + 1);
+  const std::string number(support::trim(value.substr(0, value.find_first_of("^~&"))));
+  return number == "\"\"" ? "" : number;
+}
+
+Patient with_visit(Patient patient, const std::string& visit) {
+  patient.who.visit = visit;
+  for (Identity& former : patient.former_names) former.visit = visit;
+  return patient;
+}
+
 }  // namespace
 
+Stay stay_from(const Identity& who, std::string_view pid, std::string_view pv1) {
+  if (who.visit.empty()) return {};
+  Stay stay{stay_number(pv1, 19), stay_number(pid, 18)};
+  if (stay.visit.empty() && who.visit != stay.account) stay.visit = who.visit;
+  return stay;
+}
+
+Stays compare_stays(const Stay& one, const Stay& other) {
+  if (!one.visit.empty() && !other.visit.empty())
+    return one.visit == other.visit ? Stays::same : Stays::other_visit;
+  if (one.account.empty() || other.account.empty()) return Stays::unknown;
+  return one.account == other.account ? Stays::same : Stays::other_account;
+}
+
+// The table of level 11 still decides, once both patients show it numbers of the same field.
 Match compare(const Patient& one, const Patient& other) {
+  if (one.who.visit.empty() || other.who.visit.empty()) return compare_at_level_11(one, other);
+  const auto field =
+      one.stay.visit.empty() || other.stay.visit.empty() ? &Stay::account : &Stay::visit;
+  const Match verdict =
+      compare_at_level_11(with_visit(one, one.stay.*field), with_visit(other, other.stay.*field));
+  // Some hospitals write one number in either field. That proves nothing, but must hide no hazard.
+  const bool may_be_one_number =
+      compare_stays(one.stay, other.stay) == Stays::unknown && one.who.visit == other.who.visit;
+  if (verdict != Match::other || !may_be_one_number) return verdict;
+  return std::min(compare_at_level_11(one, other), Match::possibly);
+}
+
+Match compare_for_hazards(const Patient& one, const Patient& other) {
+  const Match verdict = compare(one, other);
+  if (verdict != Match::other || one.hospital != other.hospital) return verdict;
+  if (differ(one.who.ins, other.who.ins)) return Match::other;  // both were checked, as two people
+  const bool are_namesakes = compare_names(one, other) == Names::equal &&
+                             has_full_identity(one.who) && has_full_identity(other.who);
+  return are_namesakes ? Match::possibly : Match::other;
+}
+
+Match compare_at_level_11(const Patient& one, const Patient& other) {
   const Numbers numbers = compare_numbers(one, other);
   if (one.hospital != other.hospital) return Match::other;
   const bool has_births = one.who.birth_date.size() >= 8 && other.who.birth_date.size() >= 8;
@@ -64,9 +114,10 @@ Match compare(const Patient& one, const Patient& other) {
 }
 
 Patient patient_from(Identity who, std::string_view pid, std::string_view former,
-                     std::string_view former_names) {
+                     std::string_view former_names, std::string_view pv1) {
   Patient out;
   out.who = std::move(who);
+  out.stay = stay_from(out.who, pid, pv1);
   out.former_names = read_former_names(former_names, out.who);
   out.numbers = patient_numbers(number_field(pid));
   // Beside PID-3, PID-2 holds another system's number.
@@ -91,8 +142,8 @@ Patient patient_of(EstablishmentId hospital, std::string_view payload, std::stri
                value("\nid.birth_date="), value("\nid.sex="),        value("\nid.ipp="),
                value("\nid.ins="),        value("\nid.status="),     value("\nid.visit=")};
   who.other_given = other_given_names(pid, who.given);
-  Patient out =
-      patient_from(std::move(who), pid, value("\nid.former="), value("\nid.former_names="));
+  Patient out = patient_from(std::move(who), pid, value("\nid.former="),
+                             value("\nid.former_names="), value("\npv1="));
   out.hospital = hospital;
   out.order = order;
   return out;

@@ -19,7 +19,7 @@ struct Identity {
   std::string sex;                            ///< PID-8
   std::string ipp, ins;                       ///< `ins` only when qualified (PID-32 VALI)
   std::string status;                         ///< PID-32, as sent
-  std::string visit;                          ///< PV1-19, else PID-18
+  std::string visit;                          ///< PV1-19, else PID-18: see Stay
   bool validated = false;
   std::vector<std::string> other_given = {};  ///< not stored: see other_given_names()
   bool operator==(const Identity&) const = default;
@@ -34,6 +34,25 @@ struct PatientNumber {
   std::string type = {};
 };
 
+/// Either number may be unknown.
+struct Stay {
+  std::string visit, account;  ///< PV1-19, PID-18
+  bool operator==(const Stay&) const = default;
+};
+/// Empty if Identity::visit is. A number that neither segment has counts as a visit number.
+Stay stay_from(const Identity& who, std::string_view pid, std::string_view pv1);
+
+enum class Stays : std::uint8_t {
+  other_visit,
+  other_account,  ///< and one has no visit number
+  unknown,        ///< they have no number of the same field
+  same
+};
+Stays compare_stays(const Stay& one, const Stay& other);
+inline bool is_other_stay(const Stay& one, const Stay& other) {
+  return compare_stays(one, other) < Stays::unknown;
+}
+
 struct Patient {
   EstablishmentId hospital;
   Identity who;
@@ -41,16 +60,22 @@ struct Patient {
   std::vector<PatientNumber> numbers, former_numbers;
   std::string ins;    ///< qualified or not
   std::string order;  ///< an order number, accession number or study UID; empty: unknown
+  Stay stay = {};
 };
 /// @param payload Of an exam, memo, study or AI result.
 Patient patient_of(EstablishmentId hospital, std::string_view payload, std::string_view order = {});
 /// From the members of an opened payload (hl7::Sealed).
 Patient patient_from(Identity who, std::string_view pid, std::string_view former,
-                     std::string_view former_names);
+                     std::string_view former_names, std::string_view pv1 = {});
 
 enum class Match : std::uint8_t { other, possibly, same };
 /// Symmetric, and never `same` on names alone.
 Match compare(const Patient& one, const Patient& other);
+/// The verdict of level 11, which compares Identity::visit whichever field it came from.
+Match compare_at_level_11(const Patient& one, const Patient& other);
+/// As compare(), but records that a hospital has numbered apart are `possibly` one patient's if
+/// their names and birth dates are equal. Not part of apply().
+Match compare_for_hazards(const Patient& one, const Patient& other);
 
 // The two axes of the table. A message that corrects an identity is addressed by its numbers, and
 // its names say how large the correction is.

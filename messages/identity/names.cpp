@@ -234,6 +234,19 @@ bool is_unnamed(const Identity& who) {
   return names.find("SANS NOM") != names.npos || who.status.find("FICT") != names.npos;
 }
 
+// is_unnamed() is part of apply(), so further placeholders are listed here.
+bool has_full_identity(const Identity& who) {
+  constexpr std::string_view stand_ins[] = {
+      " INCONNU", " IDENTIFIE", " UNIDENTIFIED ", " XXX",          " BEBE ",  " BB ",
+      " BABY ",   " ENFANT ",   " NOUVEAU NE ",   " NOUVEAU NEE ", " FILLE ", " JUMEAU"};
+  if (who.birth_date.size() < 8 || family_letters(who).size() < 2 || letters_of(who.given).empty())
+    return false;
+  const std::string names =
+      ' ' + folded(who.birth_name + ' ' + who.usual_name + ' ' + who.given) + ' ';
+  const auto is_used = [&](std::string_view word) { return names.find(word) != names.npos; };
+  return !is_unnamed(who) && std::ranges::none_of(stand_ins, is_used);
+}
+
 bool shares_given(const Identity& one, const Identity& other) {
   return may_be_given(one.given, other.given) ||
          (shares_family(one, other) &&

@@ -71,7 +71,8 @@ enum class ActionName : std::uint8_t {
   want_images,
   ack_instructions,
   defer_wait,
-  record_call
+  record_call,
+  same_patient
 };
 std::string_view name_of(ActionName value);
 

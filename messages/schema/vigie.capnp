@@ -678,6 +678,11 @@ struct Assessment {
   # The patient, or a number by which the hospital files the report, became known or changed.
   hasNewText @3 :Bool;
   # From level 11 on: the order has clinical text that it did not have, whatever it says.
+  newHazards @4 :UInt16;
+  # From level 12 on, what is new or worse: 1 allergy, 2 kidneys, 4 implant, 8 pregnancy, 16 any other danger,
+  # 32 a critical value of another analyte. With 0, a stop for a hazard applies to every protocol.
+  liftedHazards @5 :UInt16;
+  # Likewise, what the order no longer has.
 }
 
 enum Likeness {
@@ -1164,7 +1169,10 @@ struct CloseTask {
   reason @2 :Text;
   # How it was done.
   revision @3 :UInt32;
-  # As in Accept, for reviewChange and ackChange.
+  # As in Accept, for reviewChange, ackChange and `samePatient`.
+  samePatient @4 :Bool;
+  # For the task `identity`, from level 12 on: the exam takes the identity that its warning names.
+  # Otherwise it keeps its patient.
 }
 
 struct LinkOrder {
@@ -1692,6 +1700,7 @@ enum MemoKind {
   closedExam @7;
   unlinkedStudies @8;
   health @9;
+  lostHistory @10;
 }
 
 struct MemoKey {
@@ -3025,6 +3034,8 @@ struct RaftMessage {
       # 0, 1, ...
       bytes @26 :Data;
       # At most 262,144.
+      compressed @35 :Bool;
+      # `bytes` is a zlib stream. Only sent to a node that supports level 12.
     }
     snapshotAnswer :group {
       # Asks for chunk `next` of the snapshot at `index`.

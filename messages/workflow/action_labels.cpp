@@ -66,6 +66,13 @@ constexpr Label action_label_rows[] = {
     {Group::effect, "regulator_acquisition_partial",
      "L'examen va aux lecteurs tout de suite, marqué INCOMPLET.",
      "The exam goes to the readers immediately, marked INCOMPLETE."},
+    {Group::action, "same_patient", "Même patient", "Same patient"},
+    {Group::effect, "regulator_same_patient",
+     "L'examen de {0} prend l'identité que donne l'hôpital, avec ses allergies. Le compte rendu "
+     "ira dans ce dossier.",
+     "The exam of {0} takes the identity that the hospital gives, with its allergies. The report "
+     "goes to that chart."},
+    {Group::field, "regulator_same_patient_reason", "Vérifié comment", "How you checked"},
     {Group::action, "record_call", "Noter l'appel", "Record the call"},
     {Group::action, "ack_instructions", "Confirmer la consigne", "Confirm the instruction"},
     {Group::action, "defer_wait", "Reporter l'alerte", "Defer the alert"},

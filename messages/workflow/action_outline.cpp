@@ -39,6 +39,9 @@ bool has_question(const Situation& s) {
   return s.exam.state == ExamState::needs_info || s.checked(replies::ActionName::provide_info) ||
          (s.details && open_question(*s.details));
 }
+bool has_identity_to_confirm(const Situation& s) {
+  return s.exam.has(TaskKind::identity) && s.checked(replies::ActionName::same_patient);
+}
 bool has_change_to_ack(const Situation& s) {
   const bool is_readers = s.exam.state == ExamState::held && s.exam.ready_at;
   return s.exam.has(ExamFlag::unacked_change) && !is_readers;
@@ -89,6 +92,7 @@ std::vector<Outline> outlines() {
       {A::acquisition_complete, {{by(technologist, regulator), open | reported}}},
       {A::link_order, {{by(assistant, regulator), open | reported}}, marked<ExamFlag::phoned>},
       {A::join_exams, {{by(assistant, regulator), open}}},
+      {A::same_patient, {{by(regulator, head), in_room}}, has_identity_to_confirm},
       {A::other_patient, {{by(regulator, head), in_room}}, marked<TaskKind::identity>},
       {A::grant_cancel, answers_cancel, marked<ExamFlag::cancel_asked>},
       {A::refuse_cancel, answers_cancel, marked<ExamFlag::cancel_asked>},
@@ -195,8 +199,8 @@ bool is_likely(replies::ActionName action, const Situation& s) {
 std::vector<std::string> allowed_commands(Situation s, Set<Role> roles) {
   using enum replies::ActionName;
   constexpr replies::ActionName unlisted[] = {
-      unlink_study, join_exams, other_patient, reopen,           close_task,  adopt_late,
-      keep_late,    read_here,  record_dose,   ack_instructions, record_call, defer_wait};
+      unlink_study, join_exams,  other_patient,    reopen,      close_task, adopt_late,  keep_late,
+      read_here,    record_dose, ack_instructions, record_call, defer_wait, same_patient};
   std::set<CommandNumber> commands;
   for (int number = 1; number < role_count; ++number) {
     s.role = static_cast<Role>(number);

@@ -145,6 +145,7 @@ constexpr Label label_rows[] = {
     {Group::context, "identity", "IDENTITÉ", "IDENTITY", Emphasis::warning},
     {Group::context, "begun", "ATTENTION", "WARNING", Emphasis::warning},
     {Group::context, "cancelled", "ATTENTION", "WARNING", Emphasis::warning},
+    {Group::context, "incomplete", "ATTENTION", "WARNING", Emphasis::warning},
     {Group::context, "cut", "ATTENTION", "WARNING", Emphasis::warning},
     {Group::context, "document", "DOCUMENT JOINT", "ATTACHMENT", Emphasis::warning},
     {Group::context, "changed", "MODIFIÉ", "CHANGED", Emphasis::warning},

@@ -108,6 +108,9 @@ PROBLEM(report_undelivered, page, engineer, centre, link, "vigiereportundelivere
 PROBLEM(hospital_stranded, ticket, engineer, all, runbook, "runbook-new-centre.md",
   "{0}: all its centres were removed, so it gets no reports",
   "{0} : plus aucun centre ne lui envoie ses comptes rendus")
+PROBLEM(history_incomplete, ticket, engineer, all, runbook, "runbook-history.md",
+  "{0}: hazards were dropped early, so its orders may lack an allergy",
+  "{0} : des risques ont été oubliés, une allergie peut manquer sur ses demandes")
 PROBLEM(feed_silent, page, engineer, all, link, "vigiefeedsilent",
   "HL7 link with {0} {1}", "liaison HL7 avec {0} {1}")
 PROBLEM(link_fails, ticket, engineer, all, link, "vigielinkfails",

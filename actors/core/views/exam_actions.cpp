@@ -115,6 +115,8 @@ void try_steering(Trial& t) {
   t.add(post_message, PostMessage{t.id, {unused_id}, Role::regulator, typed});
   t.add(read_messages, ReadMessages{t.id});
   t.add(other_patient, CloseTask{t.id, TaskKind::identity, typed});
+  if (room::levels::confirms_identity(t.ctx.level()))
+    t.add(same_patient, CloseTask{t.id, TaskKind::identity, typed, 0, true});
   // The local room decides on this one, so the shared room's duty and level do not apply.
   const auto& info = command_info(static_cast<std::size_t>(CommandNumber::read_here));
   if (t.person && info.is_for(t.ctx.role) &&

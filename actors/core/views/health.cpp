@@ -87,6 +87,8 @@ HealthFindings health_findings(const View& v, SiteId self) {
   for (const Establishment& hospital : v.directory.establishments) {
     if (!hospital.doors.empty() && std::ranges::all_of(hospital.doors, is_removed))
       rows.push_back({"hospital_stranded", hospital.name});
+    if (v.state.memos().contains(lost_history_key(hospital.id)))
+      rows.push_back({"history_incomplete", hospital.name});
   }
   return rows;
 }

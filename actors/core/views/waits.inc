@@ -41,7 +41,7 @@ TASK_WAIT(call_hospital, call_waits, "tell_result", "A call with a result, a cor
 TASK_WAIT(images_after_report, task_waits, "revise_report close_task", "The author to look at late images")
 TASK_WAIT(new_report, reading_waits, "revise_report close_task", "The replacement of a withdrawn report")
 TASK_WAIT(hand_over, none, "keep give close_task", "A decision at the end of the hospital's on-call period")
-TASK_WAIT(identity, task_waits, "join_exams other_patient", "A check of the patient's identity")
+TASK_WAIT(identity, task_waits, "same_patient join_exams other_patient", "A check of the patient's identity")
 TASK_WAIT(review_change, task_waits, "revise_protocol close_task", "The review of a changed order")
 TASK_WAIT(ack_change, task_waits, "ack_change close_task", "The author to check the report against a change")
 TASK_WAIT(urgency_asked, request_waits, "set_urgency close_task", "The answer to a request for P0")

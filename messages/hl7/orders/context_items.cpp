@@ -49,7 +49,7 @@ bool is_history(const ContextItem& item) {
 
 bool is_remark(const ContextItem& item) {
   return has_code_in(item, {"identity", "begun", "performed", "cancelled", "cut", "document",
-                            "viewer", hold_code, status_code, stay_code});
+                            "viewer", "incomplete", hold_code, status_code, stay_code});
 }
 
 bool is_about_side(const ContextItem& item) { return item.code == "side" || is_side_warning(item); }

@@ -154,6 +154,9 @@ void merge_patient(const Sealed& base, const Sealed& newer, Sealed& out) {
   for (const Identity& former : identity::patient_from({}, {}, {}, newer.former_names).former_names)
     add_former_name(out.former_names, former, out.identity);
   add_former_name(out.former_names, base.identity, out.identity);
+  const bool is_identified_anew =
+      out.identity.ipp != base.identity.ipp || out.former_names != base.former_names;
+  if (is_identified_anew || !newer.proposed.empty()) out.proposed = newer.proposed;
   if (keeps_stay) {
     out.identity.visit = base.identity.visit;
     out.pid = with_field_of(base.pid, account_number, out.pid);
@@ -269,14 +272,24 @@ std::string former_numbers(std::initializer_list<const Sealed*> of, std::string_
   return out;
 }
 
+void set_stay(Sealed& sealed, const identity::Stay& stay) {
+  const std::string empty_fields(account_number, '|');
+  sealed.identity.visit = stay.visit.empty() ? stay.account : stay.visit;
+  sealed.pid = with_field_of("PID" + empty_fields + stay.account, account_number, sealed.pid);
+  const bool needs_pv1 = !stay.visit.empty() && stay.visit == stay.account;
+  sealed.pv1 = needs_pv1 ? "PV1|" + empty_fields + stay.visit : "";
+}
+
 std::string corrected(const std::string& base, const std::string& record, Lateness late) {
   const auto known = unseal(base);
   auto change = unseal(record);
   if (!known || !change) {
     return record;
   }
-  const std::string& visit = change->identity.visit;
-  if (visit.empty() || visit != known->identity.visit) {
+  const bool restates_stay =
+      change->identity.visit == known->identity.visit &&
+      compare_stays(stay_of(*change), stay_of(*known)) == identity::Stays::same;
+  if (!restates_stay) {
     change->pid = with_field_of(known->pid, account_number, change->pid);
     change->pv1.clear();
     change->identity.visit.clear();

@@ -133,7 +133,8 @@ class NewerItem {
 int importance_of(const ContextItem& item) {
   constexpr std::size_t short_bytes_max = 512;
   if (item.code == "identity" || item.code == "begun" || item.code == "cancelled" ||
-      item.code == "unapplied" || item.code == "status" || item.code == "stay") {
+      item.code == "unapplied" || item.code == "status" || item.code == "stay" ||
+      item.code == "incomplete") {
     return 0;
   }
   if (is_safety(item.code) || item.flag == ResultFlag::critical) {

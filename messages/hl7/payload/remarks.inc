@@ -44,8 +44,9 @@ REMARK(done_early, "begun", "examen réalisé avant la régulation", "exam done 
 REMARK(hazards_moved, "identity", "risques repris de l'ancienne identité : à vérifier",
        "hazards taken from the former identity: check them")
 REMARK(hazards_by_near_number, "identity",
-       "IPP à vérifier : risques repris d'un patient de mêmes nom, prénom et date de naissance, sous un IPP voisin",
-       "check the patient number: hazards taken from a patient of the same name and birth date, with a similar number")
+       "doublon possible : risques repris d'un patient de mêmes nom, prénom et date de naissance, sous un autre IPP",
+       "possible duplicate record: hazards taken from a patient of the same name and birth date, with another number",
+       "IPP à vérifier : risques repris d'un patient de mêmes nom, prénom et date de naissance, sous un IPP voisin")
 REMARK(hazards_by_name, "identity", "rapprochement sans IPP : risques repris d'un patient de mêmes nom, prénom et date de naissance",
        "matched without a patient number: hazards taken from a patient of the same name and birth date")
 REMARK(hazards_by_number, "identity", "identité à vérifier : risques repris d'un patient de même numéro",
@@ -88,3 +89,6 @@ REMARK(done_anyway, "unapplied", "examen réalisé alors que sa demande était a
        "exam done although its request was cancelled or refused")
 REMARK(revived, "unapplied", "demande annulée, puis modifiée par un autre système de l'hôpital",
        "request cancelled, then changed by another of the hospital's systems")
+REMARK(history_incomplete, "incomplete",
+       "antécédents incomplets : demander à l'hôpital les allergies, les implants, une grossesse et la créatinine",
+       "history incomplete: ask the hospital about allergies, implants, pregnancy and creatinine")

@@ -208,6 +208,16 @@ void put_provenance(std::string& out, const Provenance& provenance) {
   if (out.size() + lines.size() <= limits::sealed_bytes) out += lines;
 }
 
+/// A person can only confirm an identity that they are shown.
+void put_proposed(std::string& out, const Sealed& sealed) {
+  const auto names_it = [](const ContextItem& item) {
+    return item.remark == Remark::doubtful_patient || item.remark == Remark::doubtful_merge;
+  };
+  std::string line;
+  if (std::ranges::any_of(sealed.context, names_it)) put(line, "sent.proposed", sealed.proposed);
+  if (out.size() + line.size() <= limits::sealed_bytes) out += line;
+}
+
 void put_trailer(std::string& out, const Sealed& sealed) {
   for (const auto& [key, member] : time_fields) {
     if (sealed.*member) put(out, key, time_text(sealed.*member));
@@ -226,6 +236,7 @@ void put_trailer(std::string& out, const Sealed& sealed) {
     put(line, key, sealed.imaging.*member);
     if (out.size() + line.size() <= limits::sealed_bytes) out += line;
   }
+  put_proposed(out, sealed);
   put_provenance(out, sealed.provenance);
 }
 
@@ -262,6 +273,8 @@ void read_trailer(std::string_view key, const std::string& value, Sealed& out) {
     out.feed_charset = value;
   } else if (key == "sent.repertoire") {
     out.repertoire = value;
+  } else if (key == "sent.proposed") {
+    out.proposed = value;
   } else if (key == "sent.by") {
     out.provenance.senders.push_back({stored_number(value, 1), stored_time(value, 2),
                                       stored_time(value, 4), stored_time(value, 6)});
@@ -437,8 +450,8 @@ Sealed unsealed(std::string_view bytes) {
 }
 
 identity::Patient patient_of(const Sealed& sealed, std::string_view order) {
-  auto out =
-      identity::patient_from(sealed.identity, sealed.pid, sealed.former, sealed.former_names);
+  auto out = identity::patient_from(sealed.identity, sealed.pid, sealed.former, sealed.former_names,
+                                    sealed.pv1);
   out.order = order;
   return out;
 }

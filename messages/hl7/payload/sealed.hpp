@@ -133,6 +133,8 @@ struct Sealed {
   Provenance provenance = {};  ///< likewise
   std::vector<Unapplied> unapplied = {};  ///< part of the content, and never cut
   std::string former_names = {};          ///< see identity::add_former_name()
+  /// A payload with the identity that a remark asks about. In the trailer, while that remark stays.
+  std::string proposed = {};
   bool operator==(const Sealed&) const = default;
 };
 
@@ -149,6 +151,11 @@ Result<Sealed> unseal(std::string_view bytes);
 Sealed unsealed(std::string_view bytes);
 /// For identity::compare(), within one hospital.
 identity::Patient patient_of(const Sealed& sealed, std::string_view order = {});
+inline identity::Stay stay_of(const Sealed& sealed) {
+  return identity::stay_from(sealed.identity, sealed.pid, sealed.pv1);
+}
+/// For a payload that only identifies a patient: the rest of its PV1 is dropped.
+void set_stay(Sealed& sealed, const identity::Stay& stay);
 /// Unlike Identity::ins, it need not be qualified. Empty: none.
 std::string ins_number(const Sealed& sealed);
 inline std::string ins_index_entry(const std::string& ins) {

@@ -253,6 +253,9 @@ REASON(164, reviewed_text_changed,
 REASON(165, cannot_countersign,
        "this exam has no text that can be countersigned now: sign yours as an ordinary answer",
        "cet examen n'a pas de texte à contresigner pour l'instant : signez le vôtre comme un avis")
+REASON(175, no_proposed_identity,
+       "there is no identity to apply: ask the hospital to correct or merge the record",
+       "aucune identité à appliquer : demander à l'hôpital de corriger ou de fusionner le dossier")
 REASON(166, countersigned, "a reviewer has edited and signed this report",
        "un senior a modifié et signé ce compte rendu")
 // Why a client left a node.

@@ -78,6 +78,7 @@ struct SnapshotChunk {
   SnapshotMeta meta;
   std::uint32_t number = 0;
   Payload bytes;
+  bool is_compressed = false;  ///< only on the wire: the shell expands it for the replica
   bool operator==(const SnapshotChunk&) const = default;
 };
 

@@ -1,4 +1,4 @@
-// The two things that the waiting room recognises in an exam's otherwise opaque patient payload
+// What the waiting room recognises in an exam's otherwise opaque patient payload
 // (Request::sealed). The HL7 code writes the payload; see messages/hl7/payload/sealed.hpp.
 #pragma once
 
@@ -18,6 +18,11 @@ constexpr std::string_view without_trailer(std::string_view sealed) {
 /// True if the payload lists patient numbers that were merged away or replaced.
 constexpr bool has_former_numbers(std::string_view sealed) {
   return sealed.find("\nid.former=") != std::string_view::npos;
+}
+
+/// True if the payload holds an identity that a regulator can confirm.
+constexpr bool has_proposed_identity(std::string_view sealed) {
+  return sealed.find("\nsent.proposed=") != std::string_view::npos;
 }
 
 inline constexpr std::string_view birth_date_mark = "\nid.birth_date=";

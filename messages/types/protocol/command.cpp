@@ -70,6 +70,9 @@ Result<void> check_level(const Command& command, Level level) {
     return error_of(Errc::level_too_low, Why::needs_level_11,
                     {"checklist", std::to_string(level.value)});
   }
+  const auto* close = std::get_if<CloseTask>(&command);
+  if (level < Level{12} && close && close->same_patient)
+    return error_of(Errc::level_too_low, Why::no_proposed_identity);
   const auto* sign = std::get_if<Sign>(&command);
   if (level < Level{12} && sign && sign->countersigns)
     return error_of(Errc::level_too_low, Why::cannot_countersign);

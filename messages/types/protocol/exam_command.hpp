@@ -136,6 +136,8 @@ struct CloseTask {
   TaskKind task = TaskKind::none;
   std::string reason;
   std::uint32_t revision = 0;  ///< Stops::revision() as it was shown; 0: not stated
+  /// For the task `identity`: the exam takes the identity that the hospital gave. Level 12.
+  bool same_patient = false;
   bool operator==(const CloseTask&) const = default;
 };
 

@@ -23,7 +23,8 @@ enum class MemoKind : std::uint8_t {
   refused_order,
   closed_exam,       ///< it closed during or after a cut
   unlinked_studies,  ///< of a closed exam, until it is reopened
-  health             ///< what a node, board or gateway last reported about itself; level 11
+  health,            ///< what a node, board or gateway last reported about itself; level 11
+  lost_history       ///< a hazard of this hospital was dropped before its time; level 12
 };
 
 struct MemoKey {
@@ -32,6 +33,9 @@ struct MemoKey {
   Bits128 subject;  ///< a hash of the patient's or the order's number
   auto operator<=>(const MemoKey&) const = default;
 };
+
+/// The text of a patient's record or alias that leads to no hazard, and may be evicted silently.
+inline constexpr char spare_memo_text[] = "spare";
 
 struct Memo {
   MemoKey key;
@@ -58,5 +62,12 @@ struct Remember {
   std::string text = {};                   ///< at most limits::message_bytes
   bool operator==(const Remember&) const = default;
 };
+
+constexpr MemoKey lost_history_key(EstablishmentId hospital) {
+  return {hospital, MemoKind::lost_history, {}};
+}
+inline Remember lost_history(EstablishmentId hospital) {
+  return {lost_history_key(hospital), {}, "lost"};
+}
 
 }  // namespace vigie

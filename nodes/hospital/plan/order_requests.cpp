@@ -29,9 +29,9 @@ bool is_hazard(const hl7::ContextItem& item) {
 
 /// Not about the procedure, nor a remark on what became of the order.
 bool outlives_order(const hl7::ContextItem& item) {
-  constexpr std::string_view own[] = {"region",    "side",      "procedure", "identity", "begun",
-                                      "performed", "cancelled", "cut",       "document", "viewer",
-                                      "changed",   "outdated",  "hold"};
+  constexpr std::string_view own[] = {"region",    "side",      "procedure", "identity",  "begun",
+                                      "performed", "cancelled", "cut",       "document",  "viewer",
+                                      "changed",   "outdated",  "hold",      "incomplete"};
   return std::find(std::begin(own), std::end(own), item.code) == std::end(own) &&
          item.label != hl7::replacement_label;
 }

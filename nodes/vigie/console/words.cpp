@@ -233,6 +233,8 @@ Command read_action(Rest& rest, const presentation::ActionDefinition& action,
       return defer_wait(rest);
     case ActionName::close_task:
       return close_task(rest);
+    case ActionName::same_patient:
+      return CloseTask{rest.exam(), TaskKind::identity, rest.reason(), 0, true};
     case ActionName::post_message:
       return post_message(rest);
     case ActionName::link_study:

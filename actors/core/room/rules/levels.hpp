@@ -305,11 +305,23 @@ constexpr bool frees_waiting_author(Level level) { return level >= Level{12}; }
 constexpr bool raises_every_mark(Level level) { return level >= Level{12}; }
 /// A colleague's answer is shown to the person who needs it, or opens a task (T62).
 constexpr bool tracks_answers(Level level) { return level >= Level{12}; }
+/// Harmless memos have a budget of their own, and the loss of any other is recorded (T65).
+constexpr bool protects_hazards(Level level) { return level >= Level{12}; }
+/// A visit number is compared with a visit number, and an account with an account.
+constexpr bool compares_like_stays(Level level) { return level >= Level{12}; }
+/// Closing the task `identity` can give the exam the identity that was in doubt (T66).
+constexpr bool confirms_identity(Level level) { return level >= Level{12}; }
+/// A node that supports this level can expand compressed snapshot chunks.
+inline constexpr Level of_compressed_snapshots{12};
 /// For a child, the paediatric skill is preferred like any other, and no longer required.
 constexpr bool prefers_paediatric_reader(Level level) { return level >= Level{12}; }
 /// Between the RIS's "started" and "done", a pause in the images completes only a P0 or P1 (T67).
 constexpr bool awaits_end_of_scan(Level level) { return level >= Level{12}; }
 /// Images that are deleted or unlinked after the report give its author a task (T30).
 constexpr bool reviews_removed_images(Level level) { return level >= Level{12}; }
+/// A hazard stops only a scan that it bears on, and delays no images that exist (T63).
+constexpr bool weighs_hazards(Level level) { return level >= Level{12}; }
+/// A scan is no incident once a regulator has reviewed the change (T64).
+constexpr bool settles_by_review(Level level) { return level >= Level{12}; }
 
 }  // namespace vigie::room::levels

@@ -386,7 +386,7 @@ class Writer {
 
 /// The highest number of each enumeration in a record: what lies beyond is not read, since it would
 /// find its way into indexes. Sets of bits and codes are any number.
-constexpr MemoKind last_of(MemoKind) { return MemoKind::health; }
+constexpr MemoKind last_of(MemoKind) { return MemoKind::lost_history; }
 constexpr LinkFault last_of(LinkFault) { return LinkFault::silent; }
 constexpr PartyKind last_of(PartyKind) { return PartyKind::centre; }
 constexpr Modality last_of(Modality) { return Modality::other; }

@@ -23,7 +23,50 @@ std::vector<const Memo*> memos_with(const State& state, const std::vector<MemoKe
 
 }  // namespace
 
+MemoPool pool_of(const Memo& memo) {
+  const MemoKind kind = memo.key.kind;
+  if (kind != MemoKind::patient && kind != MemoKind::alias && kind != MemoKind::merge)
+    return MemoPool::other;
+  return memo.text == spare_memo_text ? MemoPool::spare : MemoPool::history;
+}
+
+MemoIndex::GroupKey MemoIndex::share_of(MemoPool pool, const MemoKey& key) {
+  return {key.hospital, pool == MemoPool::other ? key.kind : MemoKind::none};
+}
+
+void MemoIndex::update_pool(const Memo& memo, bool is_added) {
+  Pool& pool = pools_[pool_of(memo)];
+  const GroupKey key = share_of(pool_of(memo), memo.key);
+  Group& share = pool.shares[key];
+  pool.by_size.erase({share.bytes, key});
+  pool.bytes -= share.bytes;
+  if (is_added) {
+    share.by_age.emplace(memo.at, memo.revision, memo.key);
+    share.bytes += counted_bytes(memo);
+  } else {
+    share.by_age.erase({memo.at, memo.revision, memo.key});
+    share.bytes -= counted_bytes(memo);
+  }
+  pool.bytes += share.bytes;
+  if (share.by_age.empty()) {
+    pool.shares.erase(key);
+  } else {
+    pool.by_size.emplace(share.bytes, key);
+  }
+}
+
+std::optional<MemoKey> MemoIndex::excess(MemoPool which, const MemoKey& written) const {
+  const Pool& pool = pools_.at(which);
+  auto share = pool.shares.find(share_of(which, written));
+  if (share == pool.shares.end() || share->second.bytes <= budget_of(which).hospital_bytes) {
+    if (pool.bytes <= budget_of(which).total_bytes) return std::nullopt;
+    share = pool.shares.find(pool.by_size.rbegin()->second);
+  }
+  return std::get<MemoKey>(*share->second.by_age.begin());
+}
+
 void MemoIndex::add(const Memo& memo) {
+  update_pool(memo, true);
   Group& group = groups_[{memo.key.hospital, memo.key.kind}];
   group.by_age.emplace(memo.at, memo.revision, memo.key);
   kinds_[memo.key.kind].emplace(memo.at, memo.revision, memo.key);
@@ -32,6 +75,7 @@ void MemoIndex::add(const Memo& memo) {
 }
 
 void MemoIndex::remove(const Memo& memo) {
+  update_pool(memo, false);
   const auto group = groups_.find({memo.key.hospital, memo.key.kind});
   const auto kind = kinds_.find(memo.key.kind);
   group->second.by_age.erase({memo.at, memo.revision, memo.key});

@@ -15,6 +15,7 @@
 #include "actors/core/room/rules/order_changes.hpp"
 #include "actors/core/room/rules/reports.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
+#include "messages/types/node/sealed_marks.hpp"
 
 namespace vigie::room {
 namespace {
@@ -57,6 +58,16 @@ Answer close_new_report(Context& ctx, const Exam& exam) {
     cancel_child(ctx, exam, Purpose::replacement);
   }
   return answer;
+}
+
+/// The entry node adds the change itself, as the command's follow-up.
+Refusal check_same_patient(const Attempt& ctx, const CloseTask& command) {
+  if (command.task != TaskKind::identity || !has_proposed_identity(ctx.exam->request.sealed))
+    return refuse(Errc::wrong_state, Why::no_proposed_identity);
+  if (is_ended_unread(ctx.exam->state)) return wrong_state(*ctx.exam);
+  if (has_changed_since(ctx, *ctx.exam, command.revision))
+    return refuse(Errc::stale, Why::changed_again);
+  return {};
 }
 
 }  // namespace
@@ -167,6 +178,8 @@ Refusal check(const Attempt& ctx, const CloseTask& command) {
   if (task->kind == TaskKind::ai_result && is_stranger) return refuse(Errc::unauthorised);
   if (task->kind == TaskKind::unread_answer && is_uninvolved_reader(ctx, *ctx.exam))
     return refuse(Errc::unauthorised);
+  if (command.same_patient && levels::confirms_identity(ctx.level()))
+    return check_same_patient(ctx, command);
   const bool is_change =
       task->kind == TaskKind::review_change || task->kind == TaskKind::ack_change;
   if (is_change && has_changed_since(ctx, *ctx.exam, command.revision))

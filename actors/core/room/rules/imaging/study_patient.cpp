@@ -54,6 +54,13 @@ bool is_patient_of(std::string_view exam_payload, std::string_view study_payload
          (ordered.starts_with(imaged) || imaged.starts_with(ordered));
 }
 
+identity::Match compare_in(const State& state, const identity::Patient& one,
+                           const identity::Patient& other) {
+  return levels::compares_like_stays(state.scalars().level)
+             ? identity::compare(one, other)
+             : identity::compare_at_level_11(one, other);
+}
+
 }  // namespace
 
 std::string_view patient_number_in(std::string_view sealed) {
@@ -72,8 +79,8 @@ identity::Match match_of(const State& state, std::string_view exam_payload, std:
   if (!levels::compares_identities(state.scalars().level))
     return is_patient_of(exam_payload, sealed) ? identity::Match::same : identity::Match::other;
   const std::string_view order = shares_order ? "shared" : "";
-  return identity::compare(identity::patient_of({}, exam_payload, order),
-                           identity::patient_of({}, sealed, order));
+  return compare_in(state, identity::patient_of({}, exam_payload, order),
+                    identity::patient_of({}, sealed, order));
 }
 
 identity::Match match_of_prior(const State& state, const Exam& exam, std::string_view sealed) {
@@ -99,7 +106,7 @@ bool are_two_patients(const State& state, const Request& one, const Request& oth
   if (!levels::compares_identities(state.scalars().level)) return has_other_key;
   const auto a = identity::patient_of({}, one.sealed, "shared"),
              b = identity::patient_of({}, other.sealed, "shared");
-  const identity::Match match = identity::compare(a, b);
+  const identity::Match match = compare_in(state, a, b);
   if (has_other_key) return match != identity::Match::same || a.who.ipp == b.who.ipp;
   return match == identity::Match::other && identity::has_real_name(a.who) &&
          identity::has_real_name(b.who);

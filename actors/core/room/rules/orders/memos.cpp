@@ -8,8 +8,7 @@
 namespace vigie::room {
 namespace {
 
-/// An alias with a text comes from a mere admission, and must not displace one that leads to a
-/// hazard.
+/// Below level 12. An alias with a text must not displace one that leads to a hazard.
 MemoKey memo_to_evict(const Context& ctx, const MemoKey& oldest) {
   if (oldest.kind != MemoKind::alias || !levels::finds_by_birth_date(ctx.level())) return oldest;
   for (const MemoKey& key : ctx.state.memo_index().keys(oldest.hospital, oldest.kind)) {
@@ -18,13 +17,37 @@ MemoKey memo_to_evict(const Context& ctx, const MemoKey& oldest) {
   return oldest;
 }
 
+/// The record takes the time of the lost memo, so that it expires when that memo would have.
+void record_lost_history(Context& ctx, EstablishmentId hospital, FedTime written_at) {
+  const Remember loss = lost_history(hospital);
+  const Memo* known = ctx.state.memos().find(loss.key);
+  if (known && known->at >= written_at) return;
+  ctx.state.put_memo({.key = loss.key, .text = loss.text, .revision = ctx.index, .at = written_at});
+}
+
+void evict_from(Context& ctx, MemoPool pool, const MemoKey& written) {
+  while (const auto oldest = ctx.state.memo_index().excess(pool, written)) {
+    if (pool == MemoPool::history)
+      record_lost_history(ctx, oldest->hospital, ctx.state.memos().find(*oldest)->at);
+    ctx.state.erase_memo(*oldest);
+  }
+}
+
+bool is_known_memo_kind(MemoKind kind, Level level) {
+  if (kind == MemoKind::health) return levels::keeps_health_reports(level);
+  if (kind == MemoKind::lost_history) return levels::protects_hazards(level);
+  return kind != MemoKind::none && kind <= last_of(kind);
+}
+
 }  // namespace
 
 void put_memo(Context& ctx, Memo memo) {
   const MemoKey key = memo.key;
+  const MemoPool pool = pool_of(memo);
   memo.revision = ctx.index;
   memo.at = ctx.at;
   ctx.state.put_memo(std::move(memo));
+  if (levels::protects_hazards(ctx.level())) return evict_from(ctx, pool, key);
   while (const auto oldest = ctx.state.memo_index().excess(key))
     ctx.state.erase_memo(memo_to_evict(ctx, *oldest));
 }
@@ -39,9 +62,7 @@ void expire_memos(Context& ctx) {
 
 Answer on_remember(Context& ctx, const Remember& command) {
   if (!levels::keeps_memos(ctx.level())) return refuse(Errc::level_too_low);
-  const MemoKind kind = command.key.kind;
-  const bool is_early = kind == MemoKind::health && !levels::keeps_health_reports(ctx.level());
-  if (kind == MemoKind::none || kind > last_of(kind) || is_early) return refuse(Errc::bad_value);
+  if (!is_known_memo_kind(command.key.kind, ctx.level())) return refuse(Errc::bad_value);
   if (command.payloads.empty() && command.text.empty()) {
     ctx.state.erase_memo(command.key);
   } else {
