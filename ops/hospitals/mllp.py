@@ -41,10 +41,12 @@ def send_to(port: int, message: bytes | str, seconds: float = 90) -> bytes:
 class Receiver:
     """Listens until close(), and keeps each message in `messages`.
 
-    @param answer Gives the acknowledgement of a message, or None for silence. It may be replaced later."""
+    @param answer Gives the acknowledgement of a message, or None for silence. It may be replaced later.
+    @param is_serial It serves one connection at a time; the others wait in the kernel's backlog."""
 
-    def __init__(self, port: int = 0, answer: Callable[[bytes], bytes | str | None] = acknowledgement):
-        self.answer = answer
+    def __init__(self, port: int = 0, answer: Callable[[bytes], bytes | str | None] = acknowledgement,
+                 is_serial: bool = False):
+        self.answer, self.is_serial = answer, is_serial
         self.messages: list[bytes] = []
         self._listener = socket.create_server((HOST, port))
         self._connections: set[socket.socket] = set()
@@ -69,7 +71,10 @@ class Receiver:
             while True:
                 connection = self._listener.accept()[0]
                 self._connections.add(connection)
-                threading.Thread(target=self._serve, args=(connection,), daemon=True).start()
+                if self.is_serial:
+                    self._serve(connection)
+                else:
+                    threading.Thread(target=self._serve, args=(connection,), daemon=True).start()
 
     def _serve(self, connection: socket.socket) -> None:
         with connection, contextlib.suppress(OSError):  # the node has disconnected
