@@ -1,9 +1,11 @@
 """config/samples/haproxy.cfg, unedited, in front of one feed of several centres."""
 import getpass
 import socket
+from collections.abc import Callable
 from pathlib import Path
+from typing import Any
 
-from federation import kill
+from federation import Trouble, kill
 from federation.ports import free_base, release
 from hospitals import mllp
 from support.case import EndToEnd
@@ -53,7 +55,16 @@ class Balancer:
                               "/usr/sbin/haproxy", "-db", "-f", str(SAMPLE)])
         case.addCleanup(lambda: kill(nodes.running.pop(self.name)))
         listening = f"0100007F:{self.port:04X} 00000000:0000 0A"
-        wait("HAProxy", lambda: listening in Path("/proc/self/net/tcp").read_text(), 0.02)
+        self.wait("HAProxy", lambda: listening in Path("/proc/self/net/tcp").read_text(), 0.02)
+
+    def wait(self, what: str, check: Callable[[], Any], every: float = 0.2) -> Any:
+        """A failure has each process's exit code and last log lines, because the folder is not kept."""
+        try:
+            return wait(what, check, every)
+        except (Trouble, OSError) as error:
+            logs = "".join(f"\n{name}, exit code {process.poll()}:\n{self.nodes.log(name)[-1500:]}"
+                           for name, process in self.nodes.running.items())
+            raise Trouble(f"{what}: {error!r}{logs}") from None
 
     def connect(self, source: str = "127.0.0.1") -> socket.socket:
         return self.case.enterContext(
@@ -65,11 +76,11 @@ class Balancer:
             if not (ack := exchange(self.connection, message)):
                 self.connection = None
             return ack
-        return str(wait("an acknowledgement", attempt))
+        return str(self.wait("an acknowledgement", attempt))
 
     def wait_until(self, server: str, state: str) -> None:
-        wait(f"{server} {state}", lambda: f"{server} is {state}" in
-             "".join(self.nodes.log(self.name).rpartition(f"{server} is ")[1:]))
+        self.wait(f"{server} {state}", lambda: f"{server} is {state}" in
+                  "".join(self.nodes.log(self.name).rpartition(f"{server} is ")[1:]))
 
 
 def new_order() -> bytes:

@@ -21,7 +21,7 @@ from support.pacs.rig import wait
 pytestmark = [pytest.mark.waits, pytest.mark.represented_by("e2e/pacs_failover")]
 
 
-class OneAddress(EndToEnd):
+class Centres(EndToEnd):
     """The hospital's centres are marseille and lyon. bordeaux has its feed too."""
 
     @classmethod
@@ -51,12 +51,20 @@ class OneAddress(EndToEnd):
         more.setdefault("TLS", tls_options(self.nodes.folder, certificate))
         return Balancer(self, self.nodes, "tls-ris", sites or ("marseille", "lyon"), **more)
 
+    def balancer_with_blocked_checks(self, *sites: str) -> Balancer:
+        balancer = self.balancer(*sites, server_options=f"port {free_base(1)}")
+        for server in ("in_service/first", "in_service/second", "last_resort/first", "last_resort/second"):
+            balancer.wait_until(server, "DOWN")
+        return balancer
+
     def assert_taken(self, balancer: Balancer, code: str, after: str = "") -> None:
         began = time.monotonic()
         self.assertRegex(balancer.send(new_order()), rf"MSA\|AA\|.*exam={code}")
         if after:
             print(f"\naccepted {time.monotonic() - began:.1f} s after {after}", file=sys.stderr)
 
+
+class OneAddress(Centres):
     def test_the_readiness_port_serves_nothing_else(self) -> None:
         for path, status in (("/readyz?hospital=ch-gap", "200"), ("/readyz?feed=other", "503"),
                              ("/metrics", "404"), ("/trial", "404")):
@@ -75,8 +83,12 @@ class OneAddress(EndToEnd):
     def test_a_sender_may_speak_tls_itself(self) -> None:
         context = ssl.create_default_context(cafile=self.nodes.path("ca.pem"))
         context.load_cert_chain(self.nodes.path("hospital.pem"))
-        with context.wrap_socket(self.balancer(TLS="no-ssl").connect(), server_hostname="garde.test") as tls:
-            self.assertIn("MSA|AA|", exchange(tls, new_order()))
+        balancer, order = self.balancer(TLS="no-ssl"), new_order()
+
+        def attempt() -> str:
+            with context.wrap_socket(balancer.connect(), server_hostname="garde.test") as tls:
+                return exchange(tls, order)
+        self.assertIn("MSA|AA|", balancer.wait("an acknowledgement", attempt))
 
     def test_a_centre_that_is_not_the_hospitals_is_left_out(self) -> None:
         balancer = self.balancer("bordeaux", "lyon", "marseille")
@@ -84,13 +96,14 @@ class OneAddress(EndToEnd):
         self.assert_taken(balancer, "LYS")
 
     def test_a_ready_centre_with_the_wrong_certificate_is_passed_over(self) -> None:
-        connection = self.balancer(server_options="verifyhost lyon.test").connect()
-        self.assertIn("exam=LYS", exchange(connection, new_order()))
+        self.assert_taken(self.balancer(server_options="verifyhost lyon.test"), "LYS")
 
     def test_a_blocked_check_stops_no_order(self) -> None:
-        balancer = self.balancer("bordeaux", "lyon", server_options=f"port {free_base(1)}")
-        balancer.wait_until("last_resort/second", "DOWN")
-        self.assert_taken(balancer, "LYS")
+        self.assert_taken(self.balancer_with_blocked_checks("bordeaux", "lyon"), "LYS")
+
+
+class Failover(Centres):
+    """It has its own nodes, because it leaves them out of service."""
 
     def test_orders_avoid_a_home_centre_that_is_dead_or_has_no_quorum(self) -> None:
         nodes, balancer = self.nodes, self.balancer()
@@ -98,7 +111,7 @@ class OneAddress(EndToEnd):
         kill(nodes.running.pop("marseille"))
         self.assert_taken(balancer, "LYS", "kill -9")
 
-        connected = cut_off = nodes.text("marseille")
+        cut_off = nodes.text("marseille")
         unused = free_base(1)
         for number, site in enumerate(SITES):
             cut_off = cut_off.replace(f':{nodes.port(site, "peer_listen")}"', f':{unused + number}"')
@@ -109,6 +122,7 @@ class OneAddress(EndToEnd):
         for backend in ("in_service", "last_resort"):
             balancer.wait_until(f"{backend}/first", "DOWN, reason: Layer7 wrong status")
         self.assert_taken(balancer, "LYS")
+        self.assert_taken(self.balancer_with_blocked_checks(), "LYS")
 
         nodes.vigie("local", "confirm", "--centre", "marseille", config=nodes.person(401))
         balancer.wait_until("last_resort/first", "UP")
@@ -118,7 +132,3 @@ class OneAddress(EndToEnd):
 
         nodes.running["lyon"].send_signal(signal.SIGSTOP)  # like a dead machine, it closes no connection
         self.assert_taken(balancer, ".*ack=LOCAL", "the last centre in service froze")
-        nodes.running["lyon"].send_signal(signal.SIGCONT)
-        nodes.stop("marseille")
-        nodes.write("marseille", connected)
-        nodes.start("marseille")
