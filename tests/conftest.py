@@ -31,6 +31,15 @@ def pytest_collection_finish(session):
         programs.use_test_build()
 
 
+@pytest.hookimpl(trylast=True)
+def pytest_runtest_logreport(report):
+    """Prints a failure's cause at once. A timeout would lose pytest's own report, which comes last, and
+    whose summary line omits a cause that does not fit the terminal."""
+    if report.failed:
+        causes = [line[1:].strip() for line in report.longreprtext.splitlines() if line.startswith("E ")]
+        print(f"\nFAILED {report.head_line}: {' '.join(causes)[:500]}", flush=True)
+
+
 @pytest.fixture(scope="class", autouse=True)
 def class_cleanups(request):
     """Before version 8, pytest ignores unittest's addClassCleanup."""

@@ -89,6 +89,7 @@ class Suite(unittest.TestCase):
         code, output = self.suite("--preset", "release")
         self.assertEqual((code, self.sample()[0]), (1, ""), output)
         self.assertIn("--- flood ---\ntoo many connections\n", output)
+        self.assertRegex(output, r"FAILED flood \(Failed [\d.]+ sec\): too many connections\n")
         self.assertRegex(output, r"FAILED: flood\nTo repeat: VIGIE_RUN_SEED=.* release flood\n")
         self.assertNotRegex(output, "Left |Shortened|/short")
 
