@@ -134,6 +134,7 @@ void read_dialect(TableReader& reader, FeedSettings& feed) {
   reader.choice("key", feed.key, {{"placer", FeedKey::placer}, {"accession", FeedKey::accession}});
   reader.boolean("accession_in_obr3", feed.accession_in_obr3);
   read_codes(reader, "administrative_codes", feed.administrative_codes);
+  read_codes(reader, "analyte_codes", feed.analyte_codes);
   reader.text("authority", feed.authority, 0, limits::name_bytes);
   one_of(reader, "charset", feed.charset, charsets);
   one_of(reader, "version", feed.version, versions);

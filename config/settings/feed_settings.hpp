@@ -73,6 +73,7 @@ struct FeedSettings {
   FeedKey key = FeedKey::placer;
   bool accession_in_obr3 = false;                      ///< OBR-3.1 is the accession number
   std::vector<std::string> administrative_codes = {};  ///< NTE-4, OBX-3.1 or a segment's name
+  std::vector<std::string> analyte_codes = {};  ///< OBX-3.1 of results that bear on no protocol
   std::string authority;  ///< of placer numbers that name none; empty: the feed's name
   std::string charset;    ///< where MSH-18 is empty; empty: as it decodes
   std::optional<ResultsAddress> results;  ///< none: reports are not sent

@@ -100,6 +100,7 @@ void write_dialect(TomlWriter& out, const FeedSettings& feed) {
   out.text("key", feed.key == FeedKey::placer ? "placer" : "accession");
   out.boolean("accession_in_obr3", feed.accession_in_obr3);
   out.list_if("administrative_codes", feed.administrative_codes);
+  out.list_if("analyte_codes", feed.analyte_codes);
   out.text_if("authority", feed.authority).text_if("charset", feed.charset);
   out.text("version", feed.version).text("text", feed.text == FeedText::ft ? "ft" : "tx");
   out.text("ack", feed.ack == FeedAck::aa ? "aa" : "ca");

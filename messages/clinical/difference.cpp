@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "messages/clinical/words.hpp"
+#include "messages/types/node/relevance.hpp"
 
 namespace vigie::clinical {
 namespace {
@@ -92,8 +93,25 @@ bool follows_protocol(const Procedure& known, const Procedure& stated, const Pro
   return !have_different_parts(planned, stated);
 }
 
+/// The hospital has only adopted one of the codes that the protocol performs. One code can cover
+/// several joints, so the part that was ordered must remain.
+bool is_recoded_to_protocol(const Procedure& known, const Procedure& stated,
+                            const Protocol* protocol) {
+  if (!protocol || known.code == stated.code ||
+      std::ranges::count(protocol->procedure_codes, stated.code) == 0)
+    return false;
+  const bool keeps_parts = std::ranges::all_of(known.parts, [&](BodyParts part) {
+    return std::ranges::any_of(stated.parts, [&](BodyParts one) { return (one & part) != 0; });
+  });
+  const bool adds_no_part =
+      !have_different_parts(known, stated) || follows_protocol(known, stated, protocol);
+  return keeps_parts && adds_no_part && !are_different(protocol->modality, stated.modality) &&
+         !are_opposed(injection_of(*protocol), stated.injection);
+}
+
 void compare_procedures(const Procedure& known, const Procedure& stated, const Protocol* protocol,
                         std::vector<Change>& out) {
+  if (is_recoded_to_protocol(known, stated, protocol)) return;
   const auto first = std::ssize(out);
   // The other fields may be left over from an earlier message, so the acts are also compared alone.
   const Procedure known_act = completed({known.code, known.wording}),
@@ -247,10 +265,26 @@ bool may_inject(const Protocol& protocol) {
          protocol.modality == Modality::xa;
 }
 
+HazardTopic topic_of(HazardKind kind) {
+  switch (kind) {
+    case HazardKind::allergy:
+      return HazardTopic::allergy;
+    case HazardKind::renal:
+      return HazardTopic::renal;
+    case HazardKind::implant:
+      return HazardTopic::implant;
+    case HazardKind::pregnancy:
+      return HazardTopic::pregnancy;
+    case HazardKind::isolation:
+    case HazardKind::precaution:
+      break;
+  }
+  return HazardTopic::precaution;
+}
+
 bool bears_on(HazardKind kind, const Protocol& protocol) {
-  if (kind == HazardKind::pregnancy || may_inject(protocol)) return true;
-  return kind != HazardKind::allergy && kind != HazardKind::renal &&
-         protocol.modality == Modality::mr;
+  const Exposure scan{may_inject(protocol), protocol.modality == Modality::mr};
+  return relevance_of(topic_of(kind), scan) == Relevance::stops;
 }
 
 }  // namespace vigie::clinical

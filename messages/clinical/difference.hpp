@@ -109,6 +109,7 @@ Assessment assess(const std::vector<Change>& changes);
 
 /// A CT or MR protocol is taken to inject unless the directory or its name says that it does not.
 bool may_inject(const Protocol& protocol);
+HazardTopic topic_of(HazardKind kind);
 /// Whether a regulator must confirm this kind of hazard before giving the protocol.
 bool bears_on(HazardKind kind, const Protocol& protocol);
 

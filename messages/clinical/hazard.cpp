@@ -2,6 +2,7 @@
 // (negation.cpp), and the most alarming term decides. A field that is meant for a hazard must be
 // understood entirely to be harmless.
 #include "messages/clinical/hazard.hpp"
+#include "messages/clinical/laboratory.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -230,6 +231,8 @@ void add_reading(const Hazard& stated, Hazard& hazard) {
 /// A note can only make a hazard more alarming. One that is not understood leaves a measured
 /// result as it is, since laboratories comment on their methods.
 void add_note(const std::string& note, Patient patient, Hazard& hazard) {
+  // A remark about the sample may put a negative test in doubt, but its validation does not.
+  if (normalised(note).find(" VALID") != std::string::npos && is_laboratory_remark(note)) return;
   std::vector<Term> terms = analysed(note);
   if (hazard.renal_percent > 0) {
     // "DFG < 60 : insuffisance rénale" explains the scale, and says nothing of this patient.

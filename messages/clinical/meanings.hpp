@@ -21,6 +21,9 @@ inline constexpr std::string_view list_names[] = {
     "term", "spelling", "other test", "pending", "end of negation", "history adjective", "relative",
     "not the patient", "beside relative", "describes a person", "past date", "past pregnancy",
     "current pregnancy",
+    // Laboratory results.
+    "analyte", "analyte qualifier", "related analyte", "analyte value", "laboratory remark",
+    "routine document", "title",
     // Thresholds.
     "limit of creatinine", "limit of creatinine in women", "limit of low creatinine",
     "limit of high creatinine", "limit of filtration", "limit of high filtration",

@@ -679,8 +679,8 @@ struct Assessment {
   hasNewText @3 :Bool;
   # From level 11 on: the order has clinical text that it did not have, whatever it says.
   newHazards @4 :UInt16;
-  # From level 12 on, what is new or worse: 1 allergy, 2 kidneys, 4 implant, 8 pregnancy, 16 any other danger,
-  # 32 a critical value of another analyte. With 0, a stop for a hazard applies to every protocol.
+  # From level 12 on, what is new or worse: 1 allergy, 2 kidneys, 4 implant, 8 pregnancy, 16 a known precaution,
+  # 32 any other danger, 64 a critical value of another analyte. With 0, a stop applies to every protocol.
   liftedHazards @5 :UInt16;
   # Likewise, what the order no longer has.
 }

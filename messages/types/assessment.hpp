@@ -13,7 +13,7 @@
 
 namespace vigie {
 
-// The numbers of both enumerations are stable on disk and on the wire.
+// The numbers of these enumerations are stable on disk and on the wire.
 
 enum class Impact : std::uint8_t {
   unassessed,  ///< the room compares side, procedure, modality and region itself
@@ -41,18 +41,37 @@ enum class Concern : std::uint8_t {
 };
 using Concerns = Set<Concern>;
 
+/// What the room knows of a hazard: enough to decide whether it bears on a protocol (T63).
+enum class HazardTopic : std::uint8_t {
+  allergy,
+  renal,
+  implant,
+  pregnancy,
+  precaution,       ///< one that the lexicon names, such as "do not inject"
+  other,            ///< isolation, or a danger that is not recognised
+  critical_analyte  ///< a critical value of an analyte that bears on no protocol, such as lactate
+};
+using HazardTopics = Set<HazardTopic>;
+
 struct Assessment {
   Impact impact = Impact::unassessed;
   Concerns concerns = {};  ///< of the differences that have this impact
   /// The patient, or a number by which the hospital files the report, became known or changed.
   bool changes_filing = false;
-  bool has_new_text = false;  ///< clinical text that the order did not have, whatever it says
+  bool has_new_text = false;      ///< clinical text that the order did not have, whatever it says
+  HazardTopics new_hazards = {};  ///< new or worse, whatever the protocol
+  HazardTopics lifted_hazards = {};  ///< the order no longer has any of these
 
   /// Keeps the higher impact, with its concerns.
   constexpr void add(const Assessment& other) {
     changes_filing = changes_filing || other.changes_filing;
     has_new_text = has_new_text || other.has_new_text;
-    if (other.impact > impact) *this = {other.impact, {}, changes_filing, has_new_text};
+    new_hazards = new_hazards | other.new_hazards;
+    lifted_hazards = lifted_hazards | other.lifted_hazards;
+    if (other.impact > impact) {
+      impact = other.impact;
+      concerns = {};
+    }
     if (other.impact == impact) concerns = concerns | other.concerns;
   }
   constexpr void add(Impact more, Concern concern) { add({more, Concerns::of(concern)}); }

@@ -448,6 +448,7 @@ struct Exam {
   std::vector<RegionText> regions = {};
   std::vector<Countersignature> countersignatures = {};  ///< the newest few
   ScanProgress scan = {};
+  HazardTopics hazards = {};  ///< of its order, whether or not they bear on its protocol
   bool operator==(const Exam&) const = default;
 };
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "messages/types/node/relevance.hpp"
 #include "messages/workflow/risks.hpp"
 
 namespace vigie::presentation {
@@ -162,6 +163,7 @@ Alert regulation_event_alert(const Event& event) {
     case EventKind::order_refused:
       return Alert::chime;
     case EventKind::request_amended:
+      return event.text == critical_analyte_text ? Alert::chime : Alert::notice;
     case EventKind::info_overdue:
       return Alert::notice;
     default:

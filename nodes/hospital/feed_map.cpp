@@ -66,6 +66,7 @@ hl7::Feed map_feed(const settings::FeedSettings& feed, const Directory& director
   out.profile = feed.profile;
   out.accession_in_obr3 = feed.accession_in_obr3;
   out.administrative_codes = feed.administrative_codes;
+  out.analyte_codes = feed.analyte_codes;
   out.charset = hl7::charset_of(feed.charset);
   out.version = feed.version;
   out.text = feed.text;

@@ -4,6 +4,8 @@
     styles               how each hospital's systems write
     stories              the true story of each patient and exam
     segments, traffic    the HL7 messages that an ordinary story causes
+    laboratory           blood tests, and their messages
+    surroundings         all else that a hospital sends: results, documents and other patients
     dangers              messages that report a dangerous change
     messages             minimal messages, for tests that choose each field
     mllp                 their transport

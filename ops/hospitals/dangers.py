@@ -1,9 +1,10 @@
 """Dangerous changes to a story, and each type of message by which a hospital may report them."""
+import random
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from . import catalogue, hazards, traffic
+from . import catalogue, hazards, laboratory, traffic
 from .catalogue import KINDS, Kind
 from .segments import WARD
 from .stories import HOSPITALS, Stories, Story
@@ -36,6 +37,12 @@ def from_admissions(event: str) -> Carrier:
                                                   danger.ordered if event == "A44" else None)
 
 
+def among_blood_tests(danger: Danger, minute: int) -> Message:
+    assert danger.hazard
+    results = laboratory.panel(danger.truth, random.Random(danger.truth.order))
+    return laboratory.result_message(danger.truth, minute, [danger.hazard.segment, *results])
+
+
 def with_clock_set_back(carrier: Carrier) -> Carrier:
     return lambda danger, _: carrier(danger, -3)
 
@@ -56,7 +63,7 @@ CHANGES: dict[str, Carrier] = {
     "RIS-XO": from_ris("XO", "SC"), "RIS-SC": from_ris("SC", "SC"),
     "done": lambda danger, minute: traffic.done(danger.truth, minute, danger.hazard)}
 CARRIERS: dict[str, dict[str, Carrier]] = {
-    "hazard": CHANGES | {"NW": from_placer("NW"), "other-order": in_another_order}
+    "hazard": CHANGES | {"NW": from_placer("NW"), "other-order": in_another_order, "ORU": among_blood_tests}
     | {event: from_admissions(event) for event in ("A02", "A08", "A31", "A60")},
     "side": CHANGES | {"NW": from_placer("NW")},
     "procedure": CHANGES,

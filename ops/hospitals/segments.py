@@ -38,7 +38,7 @@ class Writer:
 
     @property
     def is_national(self) -> bool:
-        return self.style.is_national and self.system != "GAM"
+        return self.style.is_national and self.system in ("DPI", "RIS")
 
     @property
     def now(self) -> str:
@@ -103,6 +103,8 @@ class Writer:
 
     def stay(self, place: str = EMERGENCY, is_discharged: bool = False, action: str = "INSERT") -> list[str]:
         """What follows PID in the French PAM profile."""
+        if self.style.omits_optional_segments:
+            return [self.pv1(place, is_discharged)]
         story, facility = self.story, self.story.hospital.facility
         unit = f"{'UHCD' if place == WARD else 'Accueil des urgences'}^^^^^{facility}^UF^^^{place[:4]}"
         return [
@@ -112,7 +114,8 @@ class Writer:
                             4: self.address(), 5: "^PRN^CP^^^^^^^^^0639980177", 7: "C^Personne à prévenir"}),
             self.pv1(place, is_discharged),
             segment("PV2", {7: "MO", 9: self.time(1440) if place == WARD else "", 22: "N", 36: "N",
-                            38: "3" if place == EMERGENCY else "0"}),
+                            38: "3" if place == EMERGENCY else "0",
+                            12: "Hospitalisation de courte durée" if place == WARD else ""}),
             f"ZBE|{story.visit}{place[:4]}^{facility}|{self.now}||{action}|N||{unit}|{unit}|MH",
             f"ZFA|ACTIF|20220314||Y|{self.time(ADMISSION_MINUTE)}|N",
             "ZFP|1|54",

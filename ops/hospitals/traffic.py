@@ -47,7 +47,7 @@ def patient_message(story: Story, event: str, minute: int, place: str = EMERGENC
         lines.append(f"MRG|{writer.identifier(former.patient.number, 'PI')}||"
                      + writer.identifier(former.visit, "AN"))
     elif event in ("A31", "A60"):
-        lines += ["PV1|1|N", *clinical]
+        lines += clinical if writer.style.omits_optional_segments else ["PV1|1|N", *clinical]
     else:
         lines += writer.stay(place, event == "A03", "UPDATE" if event == "Z99" else "INSERT")
         lines += clinical + writer.insurance()

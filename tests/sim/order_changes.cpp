@@ -29,6 +29,8 @@ class ChangeAssistant final : public PeriodicCaller {
     amend.assessment.add(chance_.percent(30) ? Impact::quiet : Impact::stop, concern);
     if (chance_.percent(30)) amend.assessment = {Impact::inform, Concerns::of(Concern::other)};
     amend.assessment.has_new_text = amend.assessment.impact != Impact::quiet && chance_.percent(80);
+    if (concern == Concern::hazard && chance_.percent(50))
+      amend.assessment.new_hazards.add(static_cast<HazardTopic>(chance_.below(6)));
     amend.assessment.changes_filing = is_final(exam.state);
     const std::uint32_t revision = exam.stops.revision() + (chance_.percent(70) ? 1 : 0);
     town_.centre(caller_.door())

@@ -9,6 +9,7 @@
 #include "messages/clinical/difference.hpp"
 #include "messages/clinical/words.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
+#include "messages/hl7/orders/coverage.hpp"
 #include "messages/hl7/orders/imaging_facts.hpp"
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/orders/match.hpp"
@@ -132,6 +133,8 @@ std::set<std::string> keep_replaced(const ContextItems& known, const ContextItem
     const bool is_merged = has_code_in(old, {"allergy", "implant", "precaution", "side"});
     if (is_merged || (is_remark(old) && old.code != "performed")) continue;
     if (continuations.has_one_of(old, out.cut || is_kept(old, nulls))) continue;
+    // A series of blood tests would push the order's own history out.
+    if (old.is(ItemStatus::routine) && old.field == result_field && old.notes.empty()) continue;
     const ContextItem earlier = labelled(earlier_code, old);
     if (is_kept(old, nulls)) {
       out.context.emplace_back(old).set(ItemStatus::earlier);
@@ -309,7 +312,8 @@ std::set<std::string> notable_codes(const Sealed& payload) {
 bool is_worth_listing(const ContextItem& item, const Sealed& current,
                       const std::set<std::string>& notable) {
   if (item.code == observation_code)
-    return !is_imaging_dose(item.label + item.text) && !is_side_name(item.label);
+    return !item.is(ItemStatus::routine) && !is_imaging_dose(item.label + item.text) &&
+           !is_side_name(item.label);
   if (!is_safety(item.code)) {
     return has_code_in(
         item, {"question", "note", "history", "diagnosis", "instruction", "wanted", hold_code});

@@ -6,6 +6,7 @@
 #include <initializer_list>
 #include <utility>
 
+#include "messages/clinical/laboratory.hpp"
 #include "messages/clinical/lexicon.hpp"
 #include "messages/clinical/words.hpp"
 #include "messages/hl7/orders/context_items.hpp"
@@ -146,6 +147,26 @@ std::string own_words(ContextItem item) {
   return sentence_of(item);
 }
 
+bool is_routine(const ContextItem& item) {
+  if (item.is(ItemStatus::routine)) return true;
+  if (item.remark == Remark::document)
+    return !item.quoted.empty() && clinical::names_routine_document(item.quoted[0].text);
+  const bool is_comment =
+      item.code == "note" || is_one_of(item.label, "Commentaire Commentaires Validation");
+  return item.field == result_field && is_comment && clinical::is_laboratory_remark(item.text);
+}
+
+HazardTopic topic_of(const Hazard& hazard, const ContextItem& source) {
+  if (source.is(ItemStatus::routine) && !hazard.is_mention) return HazardTopic::critical_analyte;
+  const HazardTopic topic = clinical::topic_of(hazard.kind);
+  if (topic != HazardTopic::precaution) return topic;
+  // The lexicon's own names are in small letters.
+  const auto is_named = [](const std::string& subject) { return subject[0] >= 'a'; };
+  const bool is_recognised = hazard.kind == HazardKind::precaution && !hazard.subjects.empty() &&
+                             std::ranges::all_of(hazard.subjects, is_named);
+  return is_recognised ? topic : HazardTopic::other;
+}
+
 bool is_side_hazard(const Hazard& hazard) {
   return hazard.subjects.contains(mentioned_side) || hazard.subjects.contains(disputed_side);
 }
@@ -259,12 +280,14 @@ clinical::Facts facts_of(const Sealed& payload, AgeClass age_class) {
   for (const ContextItem& item : payload.context) {
     if (item.code == "question") out.questions.push_back(own_words(item));
     if (!is_clinical_information(item)) continue;
-    out.information.push_back(own_words(item.code == "wanted" ? item : statement_of(item)));
+    if (!is_routine(item))
+      out.information.push_back(own_words(item.code == "wanted" ? item : statement_of(item)));
     out.information.insert(out.information.end(), item.notes.begin(), item.notes.end());
   }
   for (const Hazard& hazard : out.hazards) {
     out.information.insert(out.information.end(), hazard.notes.begin(), hazard.notes.end());
   }
+  std::erase_if(out.information, clinical::is_laboratory_remark);
   out.question_side = sides_in_report(support::join(out.questions, ". "));
   return out;
 }

@@ -25,6 +25,11 @@ std::optional<clinical::Hazard> hazard_of(const ContextItem& item, clinical::Pat
 std::vector<clinical::Hazard> hazards_of(const Sealed& payload,
                                          AgeClass age_class = AgeClass::unknown);
 
+/// @param source The item in which the hazard was found.
+HazardTopic topic_of(const clinical::Hazard& hazard, const ContextItem& source);
+/// A laboratory's result, remark or report that bears on no protocol. Its notes are judged apart.
+bool is_routine(const ContextItem& item);
+
 /// It warns of a contradiction about the side.
 bool is_side_hazard(const clinical::Hazard& hazard);
 /// The item that states one of hazards_of(payload). For a mention, it is made of that passage.
@@ -45,11 +50,11 @@ std::string readable_text(const ContextItem& item, Language language = Language:
 /// What the hospital wrote: without the label of a field, and the mark of an earlier message.
 std::string own_words(ContextItem item);
 
-/// A line for each clinical text of `after` that `before` lacks, whatever its words.
+/// A line for each clinical text of `after` that `before` lacks, unless it is routine.
 std::vector<std::string> new_texts(const Sealed& before, const Sealed& after,
                                    Language language = Language::french);
-/// `after` has a result flagged HH, LL or AA that `before` lacks.
-bool has_new_critical_result(const Sealed& before, const Sealed& after);
+/// Of the results flagged HH, LL or AA that `after` has and `before` lacks.
+std::vector<HazardTopic> new_critical_results(const Sealed& before, const Sealed& after);
 
 /// The warning, if a note or the question asks for the other side than the order.
 std::optional<clinical::Hazard> contrary_side_in(const Sealed& payload);

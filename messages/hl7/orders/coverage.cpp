@@ -8,6 +8,7 @@
 
 #include "messages/hl7/orders/fields.hpp"
 #include "messages/hl7/orders/identity.hpp"
+#include "messages/hl7/orders/results.hpp"
 #include "messages/hl7/terms/administrative.hpp"
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/hl7/terms/field_labels.hpp"
@@ -210,6 +211,7 @@ FieldOutcome add_field(Coverage& coverage, const FieldAt& at, std::vector<FieldV
     item.text = is_whole ? whole_text(message, at.segment, at.field) : text_of_values(at, left);
     if (is_declared_administrative(coverage.group(), at.segment))
       item.set(ItemStatus::administrative);
+    if (is_routine_observation(coverage.group(), at.segment)) item.set(ItemStatus::routine);
     coverage.add(item, place);
     return {at.segment, at.field, Outcome::other, item.label + " (" + item.field + ')'};
   }
@@ -300,6 +302,7 @@ ContextItem field_item(std::string_view code, std::string_view label, std::strin
 }
 
 bool is_declared_administrative(const Group& group, const Segment* segment) {
+  if (is_routing_flag(group, segment)) return true;
   const int field = segment->name == "NTE" ? 4 : segment->name == "OBX" ? 3 : 0;
   return std::ranges::any_of(group.feed->administrative_codes, [&](const std::string& code) {
     return field == 0 ? code == segment->name : same_text(code, group.text(segment, field));

@@ -84,6 +84,7 @@ void append_notes(Coverage& coverage, const Segment* segment, ContextItem& item)
 /// A creatinine without a unit is marked as such.
 void append_unit(ContextItem& item, const std::string& unit);
 /// The feed's `administrative_codes` have its NTE-4, its OBX-3 or, for another segment, its name.
+/// A routing flag needs no declaration.
 bool is_declared_administrative(const Group& group, const Segment* segment);
 /// Appends `detail` after a comma, unless it is empty or `text` has it already.
 void append_detail(std::string& text, std::string_view detail);

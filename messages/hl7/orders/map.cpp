@@ -18,6 +18,7 @@
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/orders/order.hpp"
 #include "messages/hl7/orders/order_join.hpp"
+#include "messages/hl7/orders/results.hpp"
 #include "messages/hl7/orders/unapplied.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/payload/message_time.hpp"
@@ -57,49 +58,6 @@ std::vector<ContextItem> context_of_record(const Group& group) {
     }
   }
   sort_by_importance(out);
-  return out;
-}
-
-/// A hospital's router sends these to every system, Vigie's own included.
-bool is_imaging_report(const Group& group) {
-  return std::ranges::any_of(group.own, [&](const Segment* one) {
-    if (one->name == "OBX")
-      return is_one_of(group.text(one, 3), "18748-4 59776-5 19005-8 18782-3 RESULTAT_CRITIQUE");
-    if (one->name != "OBR") return false;
-    const clinical::Procedure act =
-        clinical::completed({group.text(one, 4), group.text(one, 4, 2)});
-    return is_one_of(group.text(one, 24), "RAD IMG CT MR NMR CR DX RX US RUS XA MG NM NMS") ||
-           (act.modality != Modality::unknown && !act.parts.empty());
-  });
-}
-
-/// A laboratory also names allergens and isolates, so other kinds count only if present.
-bool is_hazard_of_result(const ContextItem& item) {
-  if (item.code == "creatinine" || item.code == "pregnancy") return true;
-  const auto hazard = hazard_of(item, {});
-  return hazard && hazard->grade >= clinical::Grade::present;
-}
-
-/// Its hazards and, of a laboratory's message, whatever else is not a normal value.
-ContextItems context_of_result(const Group& group) {
-  const bool is_report = is_imaging_report(group);
-  const bool has_text =
-      !is_report && is_one_of(group.text(&group.message->msh(), 9), "ORU OUL OPU");
-  ContextItems out;
-  for (ContextItem& item : context_of(group)) {
-    if (is_hazard_of_result(item) && (is_safety(item.code) || !is_report)) {
-      out.push_back(std::move(item));
-      continue;
-    }
-    const bool is_quiet = item.is(ItemStatus::administrative) ||
-                          (item.flag == ResultFlag::normal && item.notes.empty());
-    if (!has_text || is_quiet || !has_value(item) || !is_one_of(item.field, "OBX-3 OBX-5 NTE-3"))
-      continue;
-    if (is_safety(item.code) && item.label.empty()) item.label = label_of_code(item.code);
-    if (is_safety(item.code)) item.code = observation_code;
-    item.field = result_field;
-    out.push_back(std::move(item));
-  }
   return out;
 }
 
@@ -428,6 +386,7 @@ Checked<Order> map_patient(const Group& group, const Kind& kind, Day today) {
     out.is_result = true;
     out.numbers = patient_numbers(sealed);
     sealed.context = context_of_result(group);
+    sealed.attachments = documents_of_result(group);
     sealed.facts_time = out.time;
   } else {
     read_patient_event(group, kind.trigger, sealed, out);
@@ -483,7 +442,7 @@ Checked<std::vector<Order>> map_result(const Message& message, const Feed& feed,
   std::vector<Order> out;
   for (const Group& group : patient_groups(message, feed)) {
     const ContextItems context = context_of_result(group);
-    if (context.empty()) continue;
+    if (context.empty() && documents_of_result(group).empty()) continue;
     auto order = map_patient(group, kind, today);
     if (!order && std::ranges::any_of(context, is_hazard_of_result)) return order.refusal();
     if (order) out.push_back(*std::move(order));

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "messages/clinical/laboratory.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/context_items.hpp"
 #include "messages/hl7/orders/imaging_facts.hpp"
@@ -22,7 +23,7 @@ bool is_bare_quantity(const std::string& text) {
 /// Of the fields without a place of their own, all but those about people, places and scheduling.
 bool is_clinical_field(const ContextItem& item) {
   if (is_one_of(item.field,
-                "PD1-6 PV1-15 PV2-4 PV2-12 PV2-39 PV2-42 OBR-12 OBR-13 OBR-31 OBR-39 OBR-43 "
+                "PD1-6 PV1-15 PV2-4 PV2-39 PV2-42 OBR-12 OBR-13 OBR-31 OBR-39 OBR-43 "
                 "PV2-40 OBR-38 OBR-45 OBR-46 OBR-47 OBR-48"))
     return true;
   const bool is_reference =
@@ -31,19 +32,24 @@ bool is_clinical_field(const ContextItem& item) {
          !is_one_of(item.field.substr(0, 3), "MSH EVN PID PD1 NK1 CTD PV1 PV2 ORC OBR TQ1 TQ2 IPC");
 }
 
-/// Laboratories often leave OBX-8 empty for a creatinine within its limit.
+/// For kidneys and pregnancy tests, the lexicon's limit counts even beyond the laboratory's range.
 bool is_normal_result(const ContextItem& item, clinical::Patient patient) {
   constexpr std::size_t dose_bytes_max = 40;
+  const bool is_number = item.text.find_first_of("0123456789<>") == 0;
+  const bool is_test =
+      item.code == "creatinine" ? is_number : item.code == "pregnancy" && !item.identifier.empty();
+  if (is_test && !item.text.empty() &&
+      hazard_of(statement_of(item), patient)->grade == clinical::Grade::absent)
+    return true;
   if (item.flag != ResultFlag::none) return item.flag == ResultFlag::normal;
-  if (item.text.find_first_of("0123456789<>") != 0) return false;
-  if (item.code == "creatinine") return hazard_of(item, patient)->grade == clinical::Grade::absent;
+  if (!is_number) return false;
   if (item.code == observation_code)
     return item.text.size() <= dose_bytes_max && is_imaging_dose(item.label + item.text);
   return has_code_in(item, {"weight", "height"}) && is_bare_quantity(item.text);
 }
 
 bool is_clinical_text(const ContextItem& item, clinical::Patient patient) {
-  if (item.is(ItemStatus::administrative) || is_side_warning(item) ||
+  if (item.is(ItemStatus::administrative) || is_side_warning(item) || is_routine(item) ||
       is_normal_result(item, patient))
     return false;
   if (item.code == "other") return is_clinical_field(item);
@@ -70,7 +76,9 @@ class KnownItems {
                                        : !answers_.contains(answer_key(item));
   }
   bool lacks_note(const ContextItem& item) const {
-    return std::ranges::any_of(item.notes, [&](const auto& note) { return texts_.is_new(note); });
+    return std::ranges::any_of(item.notes, [&](const auto& note) {
+      return texts_.is_new(note) && !clinical::is_laboratory_remark(note);
+    });
   }
 
  private:
@@ -118,7 +126,8 @@ std::vector<std::string> new_texts(const Sealed& before, const Sealed& after, La
           language));
   }
   for (const Attachment& one : after.attachments) {
-    if (std::ranges::count(before.attachments, one.sha256, &Attachment::sha256) == 0)
+    if (std::ranges::count(before.attachments, one.sha256, &Attachment::sha256) == 0 &&
+        !clinical::names_routine_document(one.label))
       lines.push_back(sentence_of(document_item(one), language));
   }
   const auto is_new_cut = [&](const Unapplied& one) {
@@ -129,8 +138,9 @@ std::vector<std::string> new_texts(const Sealed& before, const Sealed& after, La
   return lines;
 }
 
-bool has_new_critical_result(const Sealed& before, const Sealed& after) {
-  return std::ranges::any_of(after.context, [&](const ContextItem& item) {
+std::vector<HazardTopic> new_critical_results(const Sealed& before, const Sealed& after) {
+  std::vector<HazardTopic> topics;
+  for (const ContextItem& item : after.context) {
     const ContextItem& incoming = unquoted(item);
     const auto is_same = [&](const ContextItem& old) {
       const ContextItem& known = unquoted(old);
@@ -138,9 +148,12 @@ bool has_new_critical_result(const Sealed& before, const Sealed& after) {
              (old.label == item.label ||
               (!incoming.identifier.empty() && known.identifier == incoming.identifier));
     };
-    return incoming.flag == ResultFlag::critical && is_added(item, before) &&
-           std::ranges::none_of(before.context, is_same);
-  });
+    if (incoming.flag != ResultFlag::critical || !is_added(item, before) ||
+        std::ranges::any_of(before.context, is_same))
+      continue;
+    topics.push_back(topic_of(hazard_of(incoming).value_or(clinical::Hazard{}), incoming));
+  }
+  return topics;
 }
 
 }  // namespace vigie::hl7

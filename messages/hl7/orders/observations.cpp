@@ -7,9 +7,11 @@
 #include <string>
 #include <utility>
 
+#include "messages/clinical/laboratory.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/coverage.hpp"
 #include "messages/hl7/orders/fields.hpp"
+#include "messages/hl7/orders/results.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/hl7/terms/field_labels.hpp"
@@ -35,10 +37,14 @@ constexpr NamedObservation named_observations[] = {
     {"allergy", "48765-2 52473-6"},
     {"implant", "441509002 14106009", "Pacemaker"},
     {"pregnancy", "82810-3 11449-6 77386006"},
-    {"pregnancy", "2106-3 2110-5 2118-8 19080-1 20415-6 21198-7", "hCG"},
-    {"creatinine", "2160-0 14682-9 38483-4 59826-8"},
-    {"creatinine", "33914-3 48642-3 48643-1 62238-1 69405-9 77147-7 98979-8", "DFG"},
-    {"creatinine", "2164-2 35591-7", "Clairance"}};
+    {"pregnancy", "2106-3 2110-5 2118-8 19080-1 20415-6 21198-7 2111-3 2112-1 45194-8 80384-1",
+     "hCG"},
+    {"creatinine", "2160-0 14682-9 38483-4 59826-8 21232-4 77140-2"},
+    {"creatinine",
+     "33914-3 48642-3 48643-1 62238-1 69405-9 77147-7 98979-8 50044-7 50210-4 50384-7 88293-6 "
+     "88294-4 98980-6",
+     "DFG"},
+    {"creatinine", "2164-2 35591-7 35592-5", "Clairance"}};
 
 bool has_any_code(const Group& group, const Segment* obx, std::string_view codes) {
   return is_one_of(group.text(obx, 3, 1), codes) || is_one_of(group.text(obx, 3, 4), codes);
@@ -115,6 +121,7 @@ std::optional<std::int64_t> take_billionths(std::string_view& text) {
 /// @param range "45-90", "<1" or ">60".
 ResultFlag flag_by_range(std::string_view number, std::string_view range) {
   const auto flag = [](bool is_out) { return is_out ? ResultFlag::abnormal : ResultFlag::normal; };
+  if (number == range) return ResultFlag::normal;  // "<10"
   const bool is_maximum = take_sign(range, '<'), is_minimum = take_sign(range, '>');
   const auto value = take_billionths(number), limit = take_billionths(range);
   if (!value || !limit || !number.empty()) return ResultFlag::none;
@@ -146,6 +153,8 @@ void qualify(Coverage& coverage, const Segment* obx, ContextItem& item) {
     coverage.record(item.code, "W D", obx, 11);
   }
   if (is_declared_administrative(group, obx)) item.set(ItemStatus::administrative);
+  if (item.code == observation_code && is_routine_observation(group, obx))
+    item.set(ItemStatus::routine);
   append_details(coverage, obx, 8, item);
   if (const std::string range = whole_text(*group.message, obx, 7); !range.empty())
     item.details.push_back(remark_item(Remark::range, range));
@@ -192,7 +201,7 @@ std::pair<std::string_view, std::string> code_and_label(const Group& group, cons
   }
   const std::string label = name.meaning().empty() ? "Observation" : as_label(name.meaning());
   const auto kind = clinical::kind_named(label);
-  if (!kind) {
+  if (!kind || clinical::names_other_analyte(label)) {  // "troponine hypersensible" is no allergy
     return {observation_code, label};
   }
   return {code_of(*kind), is_standard_label(label) ? std::string{} : label};
@@ -202,7 +211,12 @@ std::pair<std::string_view, std::string> code_and_label(const Group& group, cons
 void record_name(Coverage& coverage, std::string_view target, const Segment* obx) {
   for (const FieldValue& value : field_values(coverage.message(), obx, 3)) {
     const auto is_loinc = [&](const auto& named) { return is_one_of(value.text, named.loinc); };
-    if (is_standard_label(value.text) || is_one_of(value.text, order_observations) ||
+    const auto kind = value.component > 3 ? clinical::kind_named(value.text) : std::nullopt;
+    const bool is_second_name = kind && code_of(*kind) == target &&
+                                is_one_of(target, "creatinine pregnancy") &&
+                                coverage.group().text(obx, 3, 6) == "LN";
+    if (is_second_name || is_standard_label(value.text) ||
+        is_one_of(value.text, order_observations) ||
         std::any_of(std::begin(named_observations), std::end(named_observations), is_loinc)) {
       coverage.record(target, value.text, obx, 3);
     }

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "messages/clinical/laboratory.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/context_items.hpp"
@@ -233,6 +234,11 @@ Sealed merge(const Sealed& base, Sealed newer, Lateness late, const Protocol* pr
   for (const Attachment& attachment : newer.attachments) {
     if (std::find(out.attachments.begin(), out.attachments.end(), attachment) ==
         out.attachments.end()) {
+      // A laboratory sends its report again with each result.
+      if (attachment.content.empty() && clinical::names_routine_document(attachment.label))
+        std::erase_if(out.attachments, [&](const Attachment& old) {
+          return old.label == attachment.label && old.content.empty();
+        });
       out.attachments.push_back(attachment);
     }
   }

@@ -32,7 +32,8 @@ enum class ItemStatus : std::uint8_t {
   former_side,       ///< it states a side that has since changed
   earlier,           ///< a later message did not repeat it
   administrative,    ///< as its feed declares
-  under_other_name   ///< it may be about another patient
+  under_other_name,  ///< it may be about another patient
+  routine            ///< an observation that is recognised, and bears on no protocol
 };
 
 struct ContextItem {

@@ -64,6 +64,7 @@ struct Feed {
   std::vector<std::string> doors;         ///< home door first; not used by the mapping
   std::optional<FeedEngine> engine;       ///< the feed carries this engine's results, and no orders
   std::vector<std::string> administrative_codes = {};  ///< NTE-4, OBX-3.1 or a segment's name
+  std::vector<std::string> analyte_codes = {};  ///< OBX-3.1 of results that bear on no protocol
 };
 
 }  // namespace vigie::hl7

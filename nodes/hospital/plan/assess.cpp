@@ -12,6 +12,7 @@
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/orders/unapplied.hpp"
 #include "messages/hl7/reports/filing.hpp"
+#include "messages/types/node/relevance.hpp"
 #include "nodes/hospital/plan/patient_facts.hpp"
 #include "nodes/hospital/plan/patient_match.hpp"
 
@@ -75,15 +76,58 @@ void add_unapplied(const hl7::Sealed& before, const hl7::Sealed& after, Assessme
   }
 }
 
+/// The room decides whether it bears on the protocol (T63).
+Assessment of_new_hazard(HazardTopic topic) {
+  const bool may_stop = relevance_of(topic, {}) == Relevance::stops;
+  return {.impact = may_stop ? Impact::stop : Impact::inform,
+          .concerns = Concerns::of(Concern::hazard),
+          .new_hazards = HazardTopics::of(topic)};
+}
+
+HazardTopic topic_in(const hl7::Sealed& payload, const clinical::Hazard& hazard) {
+  return hl7::topic_of(hazard, payload.context[hazard.item]);
+}
+
+HazardTopics topics_of(const std::vector<clinical::Hazard>& hazards, const hl7::Sealed& payload) {
+  HazardTopics topics;
+  for (const clinical::Hazard& hazard : hazards) {
+    if (hazard.grade >= clinical::Grade::possible && !hl7::is_side_hazard(hazard))
+      topics.add(topic_in(payload, hazard));
+  }
+  return topics;
+}
+
 void add_clinical(const Request& before, const Request& after, const Protocol* protocol,
                   Assessment& out) {
   const clinical::Facts known = hl7::facts_of(before), now = hl7::facts_of(after);
+  const hl7::Sealed payload = hl7::unsealed(after.sealed);
   for (const auto& [difference, hazard] : clinical::compare(known, now, protocol)) {
-    const bool is_side_warning = hazard && hl7::is_side_hazard(*hazard);
     Assessment one = clinical::assess(difference);
-    if (is_side_warning) one.concerns = Concerns::of(Concern::side);
+    if (hazard && hl7::is_side_hazard(*hazard)) {
+      one.concerns = Concerns::of(Concern::side);
+    } else if (hazard && one.impact == Impact::stop) {
+      one = of_new_hazard(topic_in(payload, *hazard));
+    } else if (difference == Difference::lifted_hazard) {
+      one.lifted_hazards = topics_of(known.hazards, hl7::unsealed(before.sealed))
+                               .without(topics_of(now.hazards, payload));
+    }
     out.add(one);
   }
+}
+
+/// A renal result that was understood is no unknown text. Without an injection nobody needs to
+/// read it, and it stops the exam if one is added.
+bool has_text_to_read(const hl7::Sealed& before, hl7::Sealed after, const Protocol* protocol) {
+  if (protocol && protocol->injection == Injection::no) {
+    const clinical::Patient patient = hl7::clinical_patient(after);
+    for (hl7::ContextItem& item : after.context) {
+      const auto renal = item.code == "creatinine" && item.text.find_first_of("0123456789<>") == 0
+                             ? hl7::hazard_of(item, patient)
+                             : std::nullopt;
+      if (renal && renal->renal_percent > 0) item.set(hl7::ItemStatus::routine);
+    }
+  }
+  return !hl7::new_texts(before, after).empty();
 }
 
 }  // namespace
@@ -112,10 +156,12 @@ Assessment assess(const Exam& exam, const Request& newer, const Directory& direc
   if (is_more_urgent(exam, newer)) add(Difference::raised_urgency);
   if (hl7::is_other_phone(known.callback_phone, newer.callback_phone))
     add(Difference::other_contact);
-  if (hl7::has_new_critical_result(before, after)) add(Difference::new_hazard);
+  for (const HazardTopic topic : hl7::new_critical_results(before, after))
+    out.add(of_new_hazard(topic));
   const bool is_unreadable = whole.sealed != known.sealed && !hl7::unseal(whole.sealed);
   if (is_unreadable) add(Difference::new_information);
-  out.has_new_text = is_unreadable || !hl7::new_texts(before, after).empty();
+  out.has_new_text =
+      is_unreadable || has_text_to_read(before, after, directory.protocol(exam.protocol));
   return out;
 }
 
@@ -124,9 +170,12 @@ Assessment assess_new(const Request& request, const Directory& directory) {
   Assessment out{Impact::quiet};
   add_unapplied({}, payload, out);
   const Protocol* protocol = directory.protocol(request.protocol);
+  const std::vector<clinical::Hazard> hazards = hl7::hazards_of(payload, request.age_class);
+  out.new_hazards = topics_of(hazards, payload);
   if (!protocol) return out;
   if (hl7::is_side_disputed(payload)) out.add(clinical::assess(Difference::other_side));
-  for (const clinical::Hazard& hazard : hl7::hazards_of(payload, request.age_class)) {
+  for (const clinical::Hazard& hazard : hazards) {
+    if (topic_in(payload, hazard) == HazardTopic::critical_analyte) continue;
     const auto added = clinical::added_by(hazard, {});
     if (added && clinical::bears_on(hazard.kind, *protocol)) out.add(clinical::assess(*added));
   }

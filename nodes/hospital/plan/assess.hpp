@@ -12,7 +12,8 @@ namespace vigie::hospital {
 /// @param newer The request that is to replace the exam's, already merged with it.
 Assessment assess(const Exam& exam, const Request& newer, const Directory& directory);
 
-/// Of a new order: its hazards that bear on its standing protocol, and what was set aside.
+/// Of a new order: its hazards, with a stop for those that bear on its standing protocol, and what
+/// was set aside.
 Assessment assess_new(const Request& request, const Directory& directory);
 
 }  // namespace vigie::hospital

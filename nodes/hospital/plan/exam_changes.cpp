@@ -280,8 +280,7 @@ hl7::Order record_for(const Exam& exam, hl7::Order record) {
   const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
   hl7::Sealed incoming = hl7::unsealed(record.request.sealed);
   hl7::drop_echoes(record, known, incoming);
-  const std::string &own = known.identity.visit, &named = incoming.identity.visit;
-  const bool is_other_stay = !own.empty() && !named.empty() && own != named;
+  const bool is_other_stay = identity::is_other_stay(stay_of(known), stay_of(incoming));
   const bool is_settled = !is_open(exam) && !has(exam.flags, ExamFlag::critical);
   for (hl7::ContextItem& item : incoming.context) {
     if (item.code != hl7::stay_code || item.remark == hl7::Remark::died) continue;
@@ -293,6 +292,11 @@ hl7::Order record_for(const Exam& exam, hl7::Order record) {
     const bool is_in_time =
         item.flag == hl7::ResultFlag::critical ? is_open(exam) : stage_of(exam) < ExamState::ready;
     return record.is_result && !hl7::is_safety(item.code) && !is_in_time;
+  });
+  std::erase_if(incoming.attachments, [&](const hl7::Attachment& one) {
+    const bool is_in_time =
+        hl7::is_routine(document_item(one)) ? stage_of(exam) < ExamState::ready : is_open(exam);
+    return record.is_result && !is_in_time;
   });
   record.request.sealed = hl7::seal_or(std::move(incoming), record.request.sealed);
   return record;

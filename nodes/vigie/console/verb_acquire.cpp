@@ -258,6 +258,13 @@ class Technologists : public Console {
     return !is_interactive();
   }
 
+  /// A hazard is printed again, but does not delay images that exist.
+  bool may_report_images(ExamId exam) const {
+    if (may_proceed(exam)) return true;
+    const replies::ExamDetail& row = changes_.at(exam);
+    return row.only_new_text || row.unacked == std::vector{Concern::hazard};
+  }
+
   void start(const TypedLine& line) {
     const auto typed = arguments_of(line, 0, 0);
     if (!typed || !may_proceed(typed->exam)) return;
@@ -266,7 +273,7 @@ class Technologists : public Console {
 
   void report_progress(const TypedLine& line) {
     const auto typed = arguments_of(line, 1, 2);
-    if (!typed || !may_proceed(typed->exam)) return;
+    if (!typed || !may_report_images(typed->exam)) return;
     send_and_report(*session_,
                     ImagesProgress{{typed->exam, {}}, typed->counts[0], typed->counts[1]});
   }
@@ -276,7 +283,7 @@ class Technologists : public Console {
     static constexpr std::string_view dose_mark = " dose : ";
     const std::size_t dose_at = line.text.find(dose_mark);
     const auto typed = arguments_of(TypedLine(line.text.substr(0, dose_at)), 1, 1);
-    if (!typed || !may_proceed(typed->exam)) return;
+    if (!typed || !may_report_images(typed->exam)) return;
     AcquisitionComplete command;
     command.exam.id = typed->exam;
     command.images = typed->counts[0];

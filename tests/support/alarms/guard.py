@@ -65,6 +65,7 @@ class Person:
 class Guard:
     """@param cleanup Ends the processes and sockets."""
     receiver = Records
+    unattended: frozenset[str] = frozenset()  # the hospitals whose technologists never log in
 
     def __init__(self, cleanup: contextlib.ExitStack, centres: int):
         self.cleanup = cleanup
@@ -82,7 +83,7 @@ class Guard:
         self.connections: dict[tuple[str, str], socket.socket] = {}
         self.message_count = 0
         staff = {one["id"]: one["establishment"] for one in directory["person"]
-                 if one["roles"] == ["technologist"]}
+                 if one["roles"] == ["technologist"] and one["establishment"] not in self.unattended}
         self.reader, self.regulator, self.observer, *technologists = self.log_in(
             {READER: "reader", REGULATOR: "regulator", OBSERVER: "observer"}
             | dict.fromkeys(staff, "technologist"))

@@ -1,20 +1,40 @@
-"""A day without any clinical change: nobody may be alarmed, and every report must be filed."""
+"""A day without any danger: only what Vigie cannot read may stop a person, and every report is filed."""
 import random
+import re
 from collections import deque
 from collections.abc import Iterator
 
 from federation import Trouble
 from federation.board import Refused
-from hospitals import traffic
-from hospitals.stories import Story
+from hospitals import mllp, traffic
+from hospitals.stories import HOSPITALS, Story
+from hospitals.surroundings import LETTER, Surroundings
 
 from .guard import Fault, Guard, Json, eventually, red_items
 
 OPEN_EXAMS = 8
 PHONED_SHARE = 0.05
+#: Per 100 exams with a written order. Fewer exams than FULL_DAY say too little about it.
+STOPPED_MAX, FULL_DAY = 2, 1000
+#: What follows when a hospital without a technologist on the board sends text that must be read.
+TASKS_OF_NEW_TEXT = {"review_change", "unapproved_scan"}
 STUCK = "cannot go on"
 #: The report of a phoned exam cannot be filed before its written order: staff must phone, and find it.
 TASKS_OF_A_LATE_ORDER = {"undelivered", "call_hospital", "order_awaited", "phoned_before"}
+
+
+class OrdinaryGuard(Guard):
+    unattended = frozenset(one.name for one in HOSPITALS if not one.style.technologists_log_in)
+
+    def configure(self) -> None:
+        super().configure()
+        self.nodes.set_rules(protocol_ack="1 s")  # unread text can reach the regulators before the scan
+        for name in (one.name for one in HOSPITALS if one.style.serves_one_connection):
+            listener = self.cleanup.enter_context(
+                mllp.Receiver(answer=lambda message: self.records.acknowledge(message), is_serial=True))
+            for site in self.nodes.sites:
+                self.nodes.write(site, re.sub(rf'(?s)(name = "{name}-ris".*?\nresults = )".*?"',
+                                              rf'\1"{listener.url}"', self.nodes.text(site)))
 
 
 class OrdinaryExam:
@@ -27,7 +47,9 @@ class OrdinaryExam:
         self.all_exams: set[str] = set()
         self.faults: list[Fault] = []
         self.needed_tasks: set[str] = set()
-        self.acknowledgements = 0
+        self.around = Surroundings(story)
+        self.of_patient = [self.around]  # results and documents also reach the patient's other exams
+        self.is_stopped = False
 
     def fault_if(self, found: object, kind: str) -> None:
         if found:
@@ -111,6 +133,8 @@ class OrdinaryExam:
                 may_be_new = not self.all_exams or (stage == "ordered" and self.exam)  # after a call
                 self.fault_if(not may_be_new and set(exams) - self.all_exams, "second exam")
                 self.all_exams.update(exams)
+        for message in self.around.messages[stage]:
+            self.fault_if(self.guard.send(message)[0], "refused message")
         return exam
 
     def may_be_of_a_phoned_exam(self) -> bool:
@@ -131,7 +155,8 @@ class OrdinaryExam:
         self.guard.give_protocol(self.exam, self.story)
 
     def complete_images(self) -> None:
-        self.guard.technologists[self.story.hospital.name].do("acquisition_complete", exam=self.exam)
+        person = self.guard.technologists.get(self.story.hospital.name, self.guard.regulator)
+        person.do("acquisition_complete", exam=self.exam)
 
     def read(self, stage: str = "") -> None:
         self.guard.accept_offer(self.exam)
@@ -141,10 +166,21 @@ class OrdinaryExam:
         self.check_screen(screen)
         self.guard.sign(screen, self.story.report)
 
+    def laboratory_hazards(self) -> set[str]:
+        """The kinds that the patient's results rightly show in red."""
+        return ({"renal" for one in self.of_patient if one.has_weak_kidneys}
+                | {"precaution" for one in self.of_patient if one.has_critical_value})
+
+    def has_unreadable_news(self) -> bool:
+        return any(one.has_letter or one.has_obscure_result for one in self.of_patient)
+
+    def has_news(self) -> bool:
+        return self.has_unreadable_news() or bool(self.laboratory_hazards())
+
     def check_screen(self, screen: Json) -> None:
         order = screen["order"]
         red, true = red_items(screen), {hazard.kind for hazard in self.story.patient.hazards}
-        self.fault_if([item for item in red if item[0] not in true], "red item")
+        self.fault_if([item for item in red if item[0] not in true | self.laboratory_hazards()], "red item")
         self.fault_if(true - {kind for kind, _ in red}, "known hazard not red")
         self.fault_if("unacked_change" in screen["flags"] and [order["stop"]], "blocked")
         # A RIS message that overtakes both admission and order creates the exam without the allergy.
@@ -152,8 +188,9 @@ class OrdinaryExam:
         is_allergy_news = "allergy" in true and first.what.startswith("RIS") and b"AL1|" not in first.payload
         changes = [change for change in order.get("changes", [])
                    if not (is_allergy_news and change.startswith("Allergie : non précisé → "))]
-        self.fault_if(changes or {"amended"} & set(screen["flags"]), "change badge")
-        self.fault_if(order.get("warnings") or screen.get("outdated_report"), "warning")
+        self.fault_if(not self.has_news() and (changes or {"amended"} & set(screen["flags"])), "change badge")
+        warnings = [one for one in order.get("warnings", []) if one["code"] != "document"]
+        self.fault_if(warnings or screen.get("outdated_report"), "warning")
         self.fault_if({screen["side"].replace("none", "")} - {self.story.side}, "wrong side")
         self.fault_if("sorbiers" in str(order).lower(), "home address")
 
@@ -161,24 +198,44 @@ class OrdinaryExam:
         screen = self.guard.regulator.screen(self.exam)
         self.check_screen(screen)
         events = [event for exam in self.all_exams for event in self.guard.observer.events(exam)]
-        self.acknowledgements = sum(event["kind"] == "TextReceived" for event in events)
-        self.fault_if(len(self.all_exams) == 1 and self.acknowledgements, "acknowledgement of a repeat")
+        has_text = any(event["kind"] == "TextReceived" for event in events)
+        self.fault_if(len(self.all_exams) == 1 and has_text and not self.has_unreadable_news(),
+                      "needless acknowledgement")
+        is_letter_due = self.around.has_letter and len(self.all_exams) == 1
+        self.fault_if(is_letter_due and LETTER not in str(screen["order"]), "document not noted")
         # An order that the RIS's copy has overtaken does add information to the waiting request.
         first = next(one for one in self.messages["ordered"] if not one.what.startswith("GAM"))
         excused = () if first.orders else ("REQUESTED", "HELD")
         kinds = {event["kind"] for event in events if event.get("state") not in excused}
         self.fault_if({"ExamDelivered"} - kinds, "missing event")
-        self.fault_if({"RequestAmended", "ProcedureChanged"} & kinds, "notice of a change")
+        self.fault_if({"ProcedureChanged"} & kinds, "stop")
+        self.fault_if(not self.has_news() and {"RequestAmended"} & kinds, "notice of a change")
         opened = {event["text"] for event in events if event["kind"] == "TaskOpened"}
-        self.fault_if(opened - self.needed_tasks or [task["task"] for task in screen["tasks"]], "task")
+        tasks = opened - self.needed_tasks | {task["task"] for task in screen["tasks"]}
+        self.is_stopped = has_text or "ProcedureChanged" in kinds or bool(tasks)
+        self.fault_if(tasks - TASKS_OF_NEW_TEXT if has_text else tasks, "task")
         self.fault_if(not screen["sealed"]["patient"].get("validated"), "provisional identity")
         self.fault_if(self.guard.records.missing(self.story), "not filed")
+
+
+def check_budget(exams: list[OrdinaryExam], seed: int) -> None:
+    """The written order of a phoned exam is new text by design, so those exams are counted apart."""
+    written = [exam for exam in exams if len(exam.all_exams) == 1]
+    stopped = [exam for exam in written if exam.is_stopped]
+    phoned = sum(exam.is_stopped for exam in exams) - len(stopped)
+    print(f"seed {seed}: a stop, an acknowledgement or a task for {len(stopped)} of {len(written)} written "
+          f"orders, and for {phoned} of {len(exams) - len(written)} phoned ones")
+    if len(exams) >= FULL_DAY and 100 * len(stopped) > STOPPED_MAX * len(written):
+        stopped[0].fault_if(f"and {len(stopped) - 1} others", "too many stops")
 
 
 def play(guard: Guard, stories: list[Story], seed: int) -> list[Fault]:
     rng = random.Random(seed)
     unlinked: dict[Story, bool] = {}
     exams = [OrdinaryExam(guard, story, unlinked) for story in stories]
+    for exam in exams:
+        exam.of_patient = [one.around for one in exams
+                           if one.story.patient.number == exam.story.patient.number]
     waiting = deque(exams)
     running: dict[OrdinaryExam, Iterator[None]] = {}
     while waiting or running:
@@ -195,6 +252,5 @@ def play(guard: Guard, stories: list[Story], seed: int) -> list[Fault]:
                and not guard.observer.board.ask("exams?of=VALIDATED")["exams"])
     for exam in exams:
         exam.check_history()
-    rate = 100 * sum(exam.acknowledgements for exam in exams) / max(1, len(exams))
-    print(f"seed {seed}: {rate:.1f} acknowledgements of new text per 100 ordinary exams")
+    check_budget(exams, seed)
     return [fault for exam in exams for fault in exam.faults]

@@ -1,9 +1,10 @@
 """Each danger, by each type of message, in each state of an exam: the right person must be stopped."""
 import contextlib
+import random
 from collections.abc import Iterator
 from datetime import datetime
 
-from hospitals import traffic
+from hospitals import laboratory, traffic
 from hospitals.dangers import CARRIERS, generate_danger
 from hospitals.stories import Stories
 
@@ -80,6 +81,8 @@ class PlantedExam:
         guard.give_protocol(exam, self.story)
         for message in messages["protocolled"]:
             guard.send(message)
+        results = laboratory.panel(self.story, random.Random(self.story.study))
+        guard.send(laboratory.result_message(self.story, traffic.STAGES["protocolled"], results))
         yield "PROTOCOLLED"
         if self.state == "HELD":
             regulator.do("hold", exam=exam, reason="Patiente agitée")

@@ -33,7 +33,8 @@ class Run:
                   f"--centres {self.centres} --{self.part} {self.count} -k {self.part}")
         try:
             with contextlib.ExitStack() as cleanup:
-                guard = Guard(cleanup, self.centres)
+                guard = (ordinary_day.OrdinaryGuard if self.part == "ordinary" else Guard)(
+                    cleanup, self.centres)
                 played, faults = self.send(guard)
         except Exception:
             print(f"replay: {replay}", flush=True)

@@ -44,6 +44,7 @@ void Commands::operator()(const WantImages& c) {
   mine(*exam, c.epoch, held);
   must(!exam->parent, {E::wrong_state}, "wrong_answer", "asked of the exam itself");
   if (!done()) return;
+  exam->stopped_maybe |= m.level_ >= Level{12};  // T63: the model does not follow known hazards
   m.leave_hand(c.exam, *exam);
   exam->reserved = true;
   exam->expected = 0;

@@ -128,6 +128,14 @@ void Commands::operator()(const Refuse& c) {
 void Commands::operator()(const AcquisitionStarted& c) {
   Exam* exam = named(c.exam);
   if (!exam) return;
+  if (m.level_ >= Level{12} && role() == Role::node && !exam->is(S::protocolled)) {
+    // T67: the RIS's first "started" is noted at any stage, and moves only a protocolled exam.
+    state(*exam, static_cast<States>(~ended), {E::wrong_state});
+    may(true, {E::wrong_state});
+    if (!done() || (exam->may & bit(S::protocolled)) == 0) return;
+    if (!exam->first_image) exam->first_image = m.at_;
+    return set(id_, *exam, (exam->may & ~bits(S::protocolled)) | bit(S::acquiring));
+  }
   const bool early = (exam->may & bits(S::requested, S::in_regulation, S::needs_info)) != 0;
   state(*exam, static_cast<States>(~before_images & ~ended) | bit(S::protocolled),
         {E::wrong_state});
@@ -181,6 +189,8 @@ void Commands::operator()(const RecordDose& c) {
   of_his_house(*exam);
   must(!c.dose.empty(), {E::bad_value});
   state(*exam, everything & ~ended, {E::wrong_state});
+  // T64: a dose reports the scan, which ends a stop that was reviewed.
+  if (m.level_ >= Level{12} && exam->stopped_maybe) exam->stopped = exam->has_late_text = false;
   if (!is_checked_person()) return;
   must((exam->stages() & ~before_protocol) != 0, {E::wrong_state}, "wrong_answer",
        "it has no protocol");

@@ -305,6 +305,9 @@ void Commands::operator()(const Amend& c) {
   const bool is_hazard =
       c.assessment.impact == Impact::stop && c.assessment.concerns.contains(Concern::hazard);
   if (!is_hazard || m.level_ < Level{10} || (c.seen && !seen)) return;
+  // T63: every hazard bears on an injection, and one without a topic on any protocol.
+  if (m.level_ >= Level{12} && !c.assessment.new_hazards.empty() && (!injects || exam->blurred))
+    return;
   ++exam->hazards;
   exam->stopped |= exam->is(S::protocolled);
 }

@@ -77,6 +77,7 @@ void Commands::operator()(const ReviseProtocol& c) {
   exam->has_late_text = false;  // the next protocol may not inject
   shown(*exam, c.revision);
   if (!done() || !protocol) return;
+  exam->stopped_maybe |= m.level_ >= Level{12};  // T63: a known hazard may bear on it
   exam->protocol = *protocol;
   ++exam->protocols;
   if (protocol->vital) m.set_urgency(c.exam, *exam, Urgency::p0, true);

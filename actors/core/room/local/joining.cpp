@@ -5,6 +5,7 @@
 // one side applies. Changes on both sides are left to the duty head.
 #include <algorithm>
 
+#include "actors/core/room/rules/hazards.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/late_text.hpp"
@@ -181,6 +182,7 @@ void warn_of_wrong_study(Context& ctx, Exam& exam, const Arrival& arrival) {
   });
   if (is_final(local.state) && is_final(exam.state) && exam.reader == local.reader) {
     notify_readers(ctx, exam, EventKind::study_unlinked, "regulator");
+    review_removed_images(ctx, exam);
   }
   if (is_manual || !local.reports.empty()) {
     open_conflict(ctx, exam, "images écartées ici, mais lues ou rattachées en autonomie");
@@ -225,6 +227,7 @@ void join_images(Context& ctx, Exam& exam, const Arrival& arrival) {
   add_missing(exam.request.studies, local.request.studies, limits::studies_count);
   if (exam.dose.empty() || arrival.has_new(EventKind::dose_recorded)) exam.dose = local.dose;
   if (!exam.first_image_at) exam.first_image_at = local.first_image_at;
+  join_scan(ctx, exam, local);
   if (!exam.imaging.reported_at) exam.imaging.reported_at = local.imaging.reported_at;
   const bool joins_unlinked = levels::joins_unlinked_studies(ctx.level());
   if (joins_unlinked) {
@@ -362,6 +365,7 @@ void join_exam(Context& ctx, Exam& exam, const Arrival& arrival) {
   const bool waits_for_images =
       exam.state == ExamState::protocolled || exam.state == ExamState::acquiring;
   if (waits_for_images && exam.request.images_complete) make_ready(ctx, exam);
+  if (!is_in_doubt) join_hazards(ctx, exam, shared, local);
   if (!is_in_doubt) join_late_text(ctx, exam, shared, local);
   join_deliveries(ctx, exam, arrival);
   join_tasks(ctx, exam, arrival);

@@ -42,6 +42,8 @@ void instruct_first_protocol(Context& ctx, Exam& exam);
 /// Likewise after a revision. @param before nullptr: the directory does not have it.
 void instruct_revised_protocol(Context& ctx, Exam& exam, const Protocol* before,
                                const std::string& instructions_before);
+/// A regulator's instructions mention an injection, other than to rule it out in the usual words.
+bool may_ask_injection(const std::string& instructions);
 /// The protocol's name and the regulator's instructions, as a caller reads them out.
 std::string protocol_text(const Directory& directory, const Exam& exam);
 /// Whatever the instructions are, the protocol needs a call (T6, T51).

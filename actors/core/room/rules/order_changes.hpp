@@ -8,7 +8,7 @@
 namespace vigie::room {
 
 /// The assessment on which the room acts: none below level 10, and a stop if a known side or
-/// modality is replaced, whatever the entry node says.
+/// modality is replaced, whatever the entry node says. Its hazards are weighed (T63).
 Assessment checked_assessment(const Context& ctx, const Exam& exam, const Request& newer,
                               Assessment stated);
 /// Applies the side, procedure, modality and region of `newer` to an exam that has its protocol.
@@ -16,7 +16,7 @@ Assessment checked_assessment(const Context& ctx, const Exam& exam, const Reques
 void apply_late_change(Context& ctx, Exam& exam, const Request& newer, bool is_side_final,
                        const Assessment& assessment);
 /// Sends the changed order to the screens.
-void announce_change(Context& ctx, Exam& exam, Impact impact);
+void announce_change(Context& ctx, Exam& exam, const Assessment& assessment);
 /// Gives the open child exams of `parent` its current order and patient.
 void update_children(Context& ctx, const Exam& parent, const Assessment& assessment);
 

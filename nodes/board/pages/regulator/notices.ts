@@ -28,3 +28,14 @@ export function noticesOf(rows: Row[], open: (exam: string) => void): Notice[] {
       .map((row) => notice(row, 'flag_cancel_asked', 'warn')),
   ];
 }
+
+/** @param indexes By exam, the log index of its newest critical laboratory result. */
+export function analyteNotices(indexes: Map<string, string>, open: (exam: string) => void): Notice[] {
+  return [...indexes].map(([exam, index]) => ({
+    key: `critical_analyte ${exam} ${index}`,
+    text: tr('reg_notice', exam, tr('code_critical_analyte')),
+    tone: 'warn',
+    exam,
+    onOpen: () => open(exam),
+  }));
+}

@@ -7,6 +7,8 @@ import {applyToRequests, inState, isVital, type Item, type Requests} from './req
 export class RegulationState {
   readonly requests: Requests = new Map();
   readonly alerting = new Set<string>();
+  /** By exam that awaits its images: the log index of its newest critical laboratory result. */
+  readonly criticalAnalytes = new Map<string, string>();
   /** The last known state of the request on screen. Only the user replaces it. */
   current: Item | undefined;
   /** Why the request on screen is no longer this user's; empty while it is. */
@@ -69,6 +71,10 @@ export class RegulationState {
     const {exam = ''} = event;
     const isNew = !this.requests.has(exam) || event.kind === 'RegulationOverdue';
     const hasWaited = !this.isLoaded || (event.kind === 'RequestSubmitted' && event.text === 'deferred');
+    if (event.kind === 'RequestAmended' && event.text === 'critical_analyte')
+      this.criticalAnalytes.set(exam, String(event.index));
+    if (['ExamReady', 'ExamCancelled', 'ExamRefused'].includes(event.kind))
+      this.criticalAnalytes.delete(exam);
     applyToRequests(this.requests, event);
     const item = this.requests.get(exam);
     if (item?.state !== 'REQUESTED') this.alerting.delete(exam);

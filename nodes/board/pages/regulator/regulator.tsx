@@ -30,7 +30,7 @@ import {Claimed} from './claimed';
 import type {Screen} from './context';
 import {FollowUp} from './follow_up';
 import {useScreenKeys} from './keys';
-import {noticesOf} from './notices';
+import {analyteNotices, noticesOf} from './notices';
 import {PhoneDialog, useCalls} from './phone';
 import {callTitle, type CallForm} from './phone_form';
 import {focusQueue, Queue} from './queue';
@@ -126,7 +126,10 @@ export function Regulator({me, link}: ScreenProps) {
   const pending = newestRows(tasks, due);
   const reload = () => [tasks, due, open].forEach((list) => list.reload());
   const todos = arrangeTasks(pending);
-  useNotices(current ? noticesOf(pending, openRecord) : []);
+  useNotices([
+    ...(current ? noticesOf(pending, openRecord) : []),
+    ...analyteNotices(state.criticalAnalytes, openRecord),
+  ]);
   useWaitChimes(link, pending);
   const taskAlarm = useTaskAlarm(link, todos.alerting);
   const studies = useStudies(link);

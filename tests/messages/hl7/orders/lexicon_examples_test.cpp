@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "messages/clinical/laboratory.hpp"
 #include "messages/clinical/lexicon.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/reports/report_checks.hpp"
@@ -66,6 +67,13 @@ std::string correction_reading(const std::string& text) {
   return contrary_side_in(order) ? "other side" : "quiet";
 }
 
+bool is_routine(const Example& example) {
+  if (example.setting == "name") return clinical::names_other_analyte(example.text);
+  if (example.setting == "value") return clinical::is_analyte_value(example.text);
+  if (example.setting == "note") return clinical::is_laboratory_remark(example.text);
+  return clinical::names_routine_document(example.text);
+}
+
 std::string reading_of(const LexiconRow& row) {
   const Example example(row.example);
   const std::string& text = example.text;
@@ -73,6 +81,8 @@ std::string reading_of(const LexiconRow& row) {
   const auto named = [](std::string label, auto value, const char* otherwise) {
     return label.append(name_of(value).empty() ? otherwise : name_of(value));
   };
+  if (row.reading == "routine") return is_routine(example) ? row.reading : "";
+  if (row.reading == "related") return clinical::may_measure_hazard(text) ? row.reading : "";
   if (row.meaning.starts_with("report ")) return report_reading(text);
   if (row.meaning.starts_with("correction ")) return correction_reading(text);
   if (row.meaning.starts_with("part:")) {

@@ -201,7 +201,7 @@ TEST_F(NewText, AnOrderThatAReleaseStoredIsRepeatedQuietly) {
         "OBX|2|NM|2160-0||300|||H|||P|||202603142000\rZRX|agité\r");
   Exam released = exam();
   released.request.sealed.erase(released.request.sealed.find("sent.items="));
-  EXPECT_TRUE(hl7::has_new_critical_result({}, hl7::unsealed(released.request.sealed)));
+  EXPECT_EQ(hl7::new_critical_results({}, hl7::unsealed(released.request.sealed)).size(), 1u);
   Request repeated = exam().request;
   repeated.sealed = hl7::merged(released.request.sealed, repeated.sealed);
   EXPECT_EQ(hospital::assess(released, repeated, h->night.room.directory()),

@@ -135,6 +135,20 @@ void instruct_revised_protocol(Context& ctx, Exam& exam, const Protocol* before,
   instruct_protocol(ctx, exam, may_withdraw_injection(exam, protocol, before, instructions_before));
 }
 
+bool may_ask_injection(const std::string& instructions) {
+  if (has_clause_saying(instructions, Injection::yes)) return true;
+  // A negation may only be a condition: "injecter si pas de saignement".
+  std::string words = ascii_words(instructions);
+  for (const std::string_view denial :
+       {" sans inj", " pas inj", " pas d inj", " non inj", " aucune inj", " not inj", " no inj"}) {
+    if (const auto at = words.find(denial); at != std::string::npos)
+      words.replace(at, denial.size(), " ");
+  }
+  const bool is_conditional = mentions_injection(instructions) &&
+                              has_word_part(words, {" si ", " sauf ", " puis ", " if "});
+  return is_conditional || has_word_part(words, {"inject", " angio", " portal"});
+}
+
 std::string protocol_text(const Directory& directory, const Exam& exam) {
   const Protocol* protocol = directory.protocol(exam.protocol);
   const std::string& name = protocol && !protocol->name.empty() ? protocol->name : exam.protocol;

@@ -3,6 +3,7 @@
 
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/context.hpp"
+#include "actors/core/room/rules/hazards.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
@@ -208,6 +209,7 @@ Answer on_want_images(Context& ctx, const WantImages& command) {
   Event& event = record(ctx, exam, EventKind::images_wanted, command.reason);
   event.session = session;
   event.card = card_of(exam);
+  reassess_for_more_images(ctx, exam);
   ctx.state.reindex(exam);
   next_for(ctx, session);
   return done(exam);

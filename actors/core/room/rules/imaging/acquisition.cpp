@@ -6,6 +6,7 @@
 #include "actors/core/room/rules/filing.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/instructions.hpp"
+#include "actors/core/room/rules/late_text.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 
@@ -62,6 +63,21 @@ Refusal check_scan(const Exam& exam) {
   return {};
 }
 
+/// Nothing that awaits its acknowledgement puts in doubt what the images show.
+bool has_only_hazards(const Exam& exam) {
+  return exam.late_text.is_only_change ||
+         exam.stops.unacked.without(Concerns::of(Concern::urgency)) ==
+             Concerns::of(Concern::hazard);
+}
+
+/// As check_scan(), but no hazard delays the reading of images that exist (T63).
+Refusal check_completion(const Attempt& ctx, const Exam& exam, bool has_images) {
+  const Refusal no = check_scan(exam);
+  const bool is_for_hazard = no && no->reason.why == Why::change_unacked && has_only_hazards(exam);
+  const bool is_scanned = has_images || has_begun(exam);
+  return is_for_hazard && is_scanned && levels::weighs_hazards(ctx.level()) ? Refusal{} : no;
+}
+
 Refusal check_dose(const Exam& exam) {
   if (exam.parent) return refuse(Errc::wrong_state, Why::ask_parent);
   return exam.request.modality == Modality::mr ? refuse(Errc::bad_value, Why::no_radiation)
@@ -75,16 +91,32 @@ void open_scan_task(Context& ctx, Exam& exam, const char* cause) {
   open_task(ctx, exam, TaskKind::unapproved_scan, ctx.rules().task);
 }
 
-/// A regulator has answered every change with a new protocol. If the hospital lacks that protocol,
-/// its instruction asks for the call.
-bool is_revised_since_change(const Exam& exam) {
+/// A regulator has reviewed every change, and the hospital has the protocol that resulted (T64).
+/// If it lacks one that withdraws the injection, that instruction already asks for the call.
+bool is_settled_by_review(const Context& ctx, const Exam& exam) {
   const Instruction* revision = find_instruction(exam, InstructionKind::protocol);
-  if (!revision || (revision->is_pending() && !revision->needs_person)) return false;
-  for (auto item = exam.timeline.rbegin(); item != exam.timeline.rend(); ++item) {
-    if (is_event(*item, EventKind::protocol_revised)) return true;
-    if (is_stop(*item) || is_event(*item, EventKind::text_received)) return false;
+  const bool is_untold = revision && revision->is_pending() && !revision->needs_person;
+  return levels::settles_by_review(ctx.level()) && !has_task(exam, TaskKind::review_change) &&
+         !is_untold;
+}
+
+/// The scan was reported while a change awaits its acknowledgement.
+void note_unacked_scan(Context& ctx, Exam& exam) {
+  if (exam.late_text.is_only_change) {
+    // Text alone is the regulators' work only once referred, and that task ends with the scan.
+    if (exam.late_text.is_referred)
+      open_scan_task(ctx, exam, "réalisé sans que la dernière information de l'hôpital soit lue");
+    return;
   }
-  return false;
+  if (is_settled_by_review(ctx, exam)) {
+    if (!has_only_hazards(exam)) return;  // the reader must still see what else has changed
+    clear_unacked(exam);
+    return drop_late_text(ctx, exam);
+  }
+  // The start was judged by what was known then. A later hazard has its own review.
+  const bool was_running = exam.state == ExamState::acquiring && !awaits_more_images(exam);
+  if (was_running && has_only_hazards(exam) && levels::weighs_hazards(ctx.level())) return;
+  open_scan_task(ctx, exam, "réalisé sans que la modification soit vue");
 }
 
 bool completes(const Exam& exam, const ImagesProgress& command) {
@@ -133,17 +165,10 @@ void note_scan(Context& ctx, Exam& exam) {
   const Refusal no = check_scan(exam);
   // Some hospitals send their order only once the exam is done.
   if (!no || exam.request.images_complete || exam.timeline.front().index == ctx.index) return;
-  if (no->reason.why == Why::change_unacked && is_revised_since_change(exam)) return;
-  if (no->reason.why == Why::change_unacked && exam.late_text.is_only_change) {
-    // Text alone is the regulators' work only once referred, and that task ends with the scan.
-    if (exam.late_text.is_referred)
-      open_scan_task(ctx, exam, "réalisé sans que la dernière information de l'hôpital soit lue");
-    return;
-  }
-  open_scan_task(ctx, exam,
-                 no->reason.why == Why::change_unacked ? "réalisé sans que la modification soit vue"
-                 : exam.protocol.empty()               ? "réalisé sans protocole"
-                                                       : "réalisé pendant la mise en attente");
+  if (no->reason.why == Why::change_unacked) return note_unacked_scan(ctx, exam);
+  open_scan_task(
+      ctx, exam,
+      exam.protocol.empty() ? "réalisé sans protocole" : "réalisé pendant la mise en attente");
 }
 
 void open_stalled_task(Context& ctx, Exam& exam) {
@@ -167,6 +192,7 @@ void update_stalled_task(Context& ctx, const Exam& found) {
 Refusal check(const Attempt& ctx, const AcquisitionStarted& command) {
   const Exam* found = find_exam(ctx.state, command.exam);
   if (auto no = check_not_over(ctx, found)) return no;
+  if (starts_scan(ctx, *found)) return {};
   if (found->state != ExamState::protocolled) {
     return stage_of(*found) >= ExamState::acquiring ? done_again(*found) : wrong_state(*found);
   }
@@ -177,6 +203,8 @@ Refusal check(const Attempt& ctx, const AcquisitionStarted& command) {
 
 Answer on_acquisition_started(Context& ctx, const AcquisitionStarted& command) {
   Exam& exam = ctx.state.edit_exam(find_exam(ctx.state, command.exam)->id);
+  if (starts_scan(ctx, exam)) start_scan(ctx, exam);
+  if (exam.state != ExamState::protocolled) return done(exam);
   note_scan(ctx, exam);
   enter(ctx, exam, ExamState::acquiring);
   record(ctx, exam, EventKind::acquisition_started);
@@ -188,7 +216,8 @@ Refusal check(const Attempt& ctx, const ImagesProgress& command) {
   if (auto no = check_not_over(ctx, found)) return no;
   // Before the protocol a count is only noted: the exam still waits for a regulator.
   const bool makes_ready = !found->protocol.empty() && completes(*found, command);
-  return ctx.is_strict && is_person(ctx.role) && makes_ready ? check_scan(*found) : Refusal{};
+  return ctx.is_strict && is_person(ctx.role) && makes_ready ? check_completion(ctx, *found, true)
+                                                             : Refusal{};
 }
 
 Answer on_images_progress(Context& ctx, const ImagesProgress& command) {
@@ -197,6 +226,7 @@ Answer on_images_progress(Context& ctx, const ImagesProgress& command) {
   images_seen(ctx, exam, command.received);
   if (command.expected > 0) exam.images_expected = command.expected;
   const bool complete = completes(exam, command);
+  if (complete && exam.scan.is_running) end_scan(ctx, exam);
   if (complete || (more && stage_of(exam) == ExamState::protocolled)) note_scan(ctx, exam);
   if (only_noted(exam.state)) {
     const ExamState stage = stage_of(exam);
@@ -226,7 +256,7 @@ Refusal check(const Attempt& ctx, const AcquisitionComplete& command) {
   }
   if (!ctx.is_strict || !is_person(ctx.role)) return {};
   // A regulator passes on what the hospital has said, and cannot acknowledge a change for it.
-  auto no = check_scan(*found);
+  auto no = check_completion(ctx, *found, !lacks_images(*found, command));
   if (no && (ctx.role != Role::regulator || no->reason.why != Why::change_unacked)) return no;
   if (command.partial && lacks_images(*found, command))
     return refuse(Errc::wrong_state, Why::no_images);
@@ -246,8 +276,10 @@ Answer on_acquisition_complete(Context& ctx, const AcquisitionComplete& command)
     resend_for_filing(ctx, exam, is_document_filed(exam));
   add_names(exam.request.studies, command.studies, limits::studies_count);
   const bool has_new_dose = record_dose(ctx, exam, command.dose);
+  const bool ends_scan = !command.partial && end_scan(ctx, exam);
+  const bool has_news = has_new_dose || ends_scan;
   if (is_left_to_pacs(ctx, exam.request.establishment)) {
-    return report_acquisition(ctx, exam) || has_new_dose ? done(exam) : done_again(exam);
+    return report_acquisition(ctx, exam) || has_news ? done(exam) : done_again(exam);
   }
   const bool is_dose_only =
       is_person(ctx.role) && !command.dose.empty() && lacks_images(exam, command);
@@ -266,7 +298,7 @@ Answer on_acquisition_complete(Context& ctx, const AcquisitionComplete& command)
     if (early) exam.request.images_complete = true;
     if (early || more) images_added(ctx, exam);
     Answer noted = done(exam);
-    noted.duplicate = !early && !more && !has_new_dose;
+    noted.duplicate = !early && !more && !has_news;
     return noted;
   }
   if (exam.state == ExamState::protocolled) {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/core/room/rules/hazards.hpp"
+#include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 #include "messages/types/node/report_timeline.hpp"
@@ -16,13 +18,9 @@ bool collects_text(const Context& ctx, const Exam& exam) {
          !exam.request.images_complete && !has(exam.flags, ExamFlag::announced);
 }
 
-/// Only the directory can rule out an injection: the protocol's name is not read.
-bool is_injected_or_mr(const Exam& exam, const Protocol* protocol) {
-  constexpr auto plain = Set<Modality>::of(Modality::cr, Modality::dx, Modality::mg);
-  if (!protocol || protocol->modality == Modality::mr || exam.request.modality == Modality::mr)
-    return true;
-  return protocol->injection == Injection::unknown ? !plain.contains(protocol->modality)
-                                                   : protocol->injection == Injection::yes;
+bool is_injected_or_mr(const Context& ctx, const Exam& exam) {
+  const Exposure scan = exposure_of(ctx, exam);
+  return scan.may_inject || scan.may_be_mr;
 }
 
 std::vector<std::string> typed_texts(const Exam& exam) {
@@ -146,8 +144,7 @@ void add_typed_text(Context& ctx, Exam& exam, const std::string& text) {
 void update_text_ack(Context& ctx, Exam& exam, bool has_more) {
   const LateText& late = exam.late_text;
   const bool is_due = (late.is_in_order || !late.hashes.empty()) && collects_text(ctx, exam) &&
-                      stage_of(exam) >= ExamState::protocolled &&
-                      is_injected_or_mr(exam, ctx.directory().protocol(exam.protocol));
+                      stage_of(exam) >= ExamState::protocolled && is_injected_or_mr(ctx, exam);
   const bool is_flagged = has(exam.flags, ExamFlag::unacked_change);
   if (!is_due) end_referral(ctx, exam);
   if (!is_due && late.is_only_change) return clear_unacked(exam);
@@ -180,7 +177,8 @@ void join_late_text(Context& ctx, Exam& exam, const Exam& shared, const Exam& lo
 
 void refer_if_unattended(Context& ctx, Exam& exam) {
   exam.late_text.refer_at = {};
-  if (stage_of(exam) != ExamState::protocolled) return;
+  const bool is_extended = levels::weighs_hazards(ctx.level()) && awaits_more_images(exam);
+  if (stage_of(exam) != ExamState::protocolled && !is_extended) return;
   if (!has_technologist_session(ctx, exam)) return refer_text(ctx, exam);
   exam.late_text.refer_at = ctx.at + ctx.rules().protocol_ack;
 }

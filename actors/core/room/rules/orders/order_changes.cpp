@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/hazards.hpp"
 #include "actors/core/room/rules/late_text.hpp"
 #include "actors/core/room/rules/reports.hpp"
 #include "messages/types/node/report_timeline.hpp"
@@ -149,6 +150,7 @@ Assessment checked_assessment(const Context& ctx, const Exam& exam, const Reques
   const Request& current = exam.request;
   const bool can_rise = is_open(exam) && exam.urgency != Urgency::p0;
   if (stated.impact == Impact::stop && stated.concerns.empty()) stated.concerns.add(Concern::other);
+  stated = weigh_hazards(ctx, exam, stated);
   if (!can_rise && stated.concerns == Concerns::of(Concern::urgency))
     stated.impact = std::min(stated.impact, Impact::inform);
   if (current.side != newer.side && current.side != Side::none && newer.side != Side::none) {
@@ -167,11 +169,13 @@ void apply_late_change(Context& ctx, Exam& exam, const Request& newer, bool is_s
     request_review(ctx, exam, ctx.rules().task);
 }
 
-void announce_change(Context& ctx, Exam& exam, Impact impact) {
+void announce_change(Context& ctx, Exam& exam, const Assessment& assessment) {
+  const Impact impact = assessment.impact;
   const bool is_quiet = impact == Impact::quiet;
   const bool is_recorded = impact == Impact::stop && stage_of(exam) >= ExamState::protocolled;
   const EventKind kind = is_quiet ? EventKind::order_updated : EventKind::request_amended;
   Event& event = is_quiet || is_recorded ? mention(ctx, exam, kind) : record(ctx, exam, kind);
+  if (notifies_regulators(ctx, exam, assessment)) event.text = critical_analyte_text;
   event.card = card_of(exam);
   event.session = in_hand_of(exam);
 }
@@ -188,7 +192,7 @@ void update_children(Context& ctx, const Exam& parent, const Assessment& assessm
     if (newer.patient_key || levels::compares_identities(ctx.level()))
       ctx.state.set_patient(child.id, newer.patient_key);
     change_and_stop(ctx, child, newer, true, assessment);
-    announce_change(ctx, child, assessment.impact);
+    announce_change(ctx, child, assessment);
   }
 }
 

@@ -4,6 +4,7 @@
 
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/filing.hpp"
+#include "actors/core/room/rules/hazards.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/late_text.hpp"
 #include "actors/core/room/rules/notices.hpp"
@@ -47,6 +48,7 @@ void take_request(Context& ctx, Exam& exam, const Request& order, bool was_phone
   if (!order.callback_phone.empty() && !has_caller) r.callback_phone = order.callback_phone;
   if (r.region == Region::unknown) r.region = order.region;
   if (r.age_class == AgeClass::unknown) r.age_class = order.age_class;
+  record_hazards(ctx, exam, assessment);
   change_chart(ctx, exam, order.patient_key, assessment, former_payload);
   add_order_text(ctx, exam, former_payload, assessment);
 }

@@ -3,6 +3,7 @@
 
 #include "actors/core/room/rules/confinement.hpp"
 #include "actors/core/room/rules/context.hpp"
+#include "actors/core/room/rules/hazards.hpp"
 #include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/late_text.hpp"
 #include "actors/core/room/rules/notices.hpp"
@@ -278,6 +279,7 @@ Answer on_revise_protocol(Context& ctx, const ReviseProtocol& command) {
   const Protocol* protocol = ctx.directory().protocol(command.protocol);
   Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   const Protocol* before = ctx.directory().protocol(exam.protocol);
+  const Exposure exposure_before = exposure_of(ctx, exam);
   const bool is_protocols = before && exam.request.region == before->region;
   if (is_protocols && protocol->region != Region::unknown && levels::revises_region(ctx.level())) {
     exam.request.region = protocol->region;
@@ -303,6 +305,7 @@ Answer on_revise_protocol(Context& ctx, const ReviseProtocol& command) {
   mark_protocol_pending(ctx, exam);
   instruct_revised_protocol(ctx, exam, before, instructions_before);
   announce_unacked(ctx, exam);
+  reassess_for_protocol(ctx, exam, exposure_before, command.checklist);
   return done(exam);
 }
 

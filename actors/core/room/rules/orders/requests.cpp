@@ -4,6 +4,7 @@
 
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/filing.hpp"
+#include "actors/core/room/rules/hazards.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/late_text.hpp"
@@ -195,9 +196,14 @@ ExamId create(Context& ctx, const Submit& command, std::size_t i, std::uint16_t 
   }
   const Assessment assessment = checked_assessment(ctx, exam, request, stated);
   if (assessment.impact == Impact::stop) exam.stops.unreviewed = assessment.concerns;
+  record_hazards(ctx, exam, assessment);
   Exam& kept = ctx.state.insert_exam(std::move(exam));
   has(kept.flags, ExamFlag::announced) ? keep_announced(ctx, kept)
                                        : begin(ctx, kept, command.twins, i);
+  // Under a standing protocol no regulator reads the order.
+  if (kept.state == ExamState::protocolled && notifies_regulators(ctx, kept, assessment))
+    mention(ctx, kept, EventKind::request_amended, std::string(critical_analyte_text)).card =
+        card_of(kept);
   return kept.id;
 }
 
@@ -234,6 +240,7 @@ void announce_urgency(Context& ctx, Exam& exam) {
 void amend_request(Context& ctx, Exam& exam, const Request& r, const Assessment& stated,
                    bool has_looked = false, bool is_side_final = false) {
   const Assessment assessment = checked_assessment(ctx, exam, r, stated);
+  record_hazards(ctx, exam, assessment);
   const bool applies_newest = levels::applies_newest_order(ctx.level());
   const bool before_protocol = stage_of(exam) < ExamState::protocolled;
   const Urgency asked = std::max(r.asked, Urgency::p1);
@@ -276,7 +283,7 @@ void amend_request(Context& ctx, Exam& exam, const Request& r, const Assessment&
   } else if (assessment.impact == Impact::stop) {
     stop_exam(ctx, exam, assessment.concerns);
   }
-  announce_change(ctx, exam, assessment.impact);
+  announce_change(ctx, exam, assessment);
   if (applies_newest) update_children(ctx, exam, assessment);
   if (changes_filing) resend_for_filing(ctx, exam, was_filed);
   const bool is_announced = has(exam.flags, ExamFlag::announced);
