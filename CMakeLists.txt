@@ -120,7 +120,7 @@ vigie_module(actors/host FOLDERS base cluster storage clients queries alone acto
              DEPS messages/types messages/codec actors/core/room actors/core/views actors/core/kpi
              actors/core/search actors/core/replica actors/core/transport actors/core/budget storage/journal
              ops/telemetry PRIVATE_DEPS actors/loop actors/core/delivery
-             EXTERNAL PkgConfig::sodium Threads::Threads
+             EXTERNAL PkgConfig::sodium Threads::Threads ZLIB::ZLIB
              PUBLIC_EXTERNAL caf_core)
 
 vigie_module(actors/role DEPS actors/core/subscription actors/loop)

@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "actors/core/room/rules/levels.hpp"
+#include "actors/host/storage/chunk_compression.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
 
@@ -22,8 +23,12 @@ void send_snapshot_chunk(const SnapshotChunkRead& read, Snapshots& snapshots, Pe
   const auto& [wish, bytes] = read;
   snapshots.was_read_for(wish.to);
   if (!bytes) return;
+  replica::SnapshotChunk chunk{wish.meta, wish.number, *bytes};
+  const PeerView* peer = peers.find(wish.to);
+  if (peer && peer->level_received_at && peer->level >= room::levels::of_compressed_snapshots)
+    compress_chunk(chunk);
   std::vector<replica::Message> one;
-  one.push_back({wish.to, wish.term, replica::SnapshotChunk{wish.meta, wish.number, *bytes}});
+  one.push_back({wish.to, wish.term, std::move(chunk)});
   peers.send_raft(one);
 }
 

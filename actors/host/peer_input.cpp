@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "actors/host/storage/chunk_compression.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {
@@ -130,6 +131,8 @@ void PeerReceiver::on_log_frame(Now now, SiteId from, codec::PeerFrame& frame) {
 }
 
 void PeerReceiver::step(Now now, SiteId from, replica::Message& message) {
+  auto* chunk = std::get_if<replica::SnapshotChunk>(&message.body);
+  if (chunk && !expand_chunk(*chunk)) return reject(Errc::corrupt);
   if (!archives_.may_step(now, from, message)) return;
   const std::uint64_t absurd = replica_.absurd_messages(), damaged = replica_.damaged_appends();
   replica_.set_chunk_held(archives_.held_chunk_term());

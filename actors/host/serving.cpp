@@ -246,6 +246,8 @@ Result<void> Serving::complete_order(Now now, Proposal& proposal) {
   } else if (auto* link = std::get_if<LinkOrder>(&proposal.command)) {
     link->sealed.clear();
     link->assessment = {};
+  } else if (const auto* close = std::get_if<CloseTask>(&proposal.command)) {
+    if (close->task != TaskKind::identity) return {};
   } else if (!holds_any<ProvideInfo, PostMessage>(proposal.command)) {
     return {};
   }

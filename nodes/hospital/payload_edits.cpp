@@ -49,6 +49,10 @@ std::string noted(const std::string& sealed, const hl7::ContextItem& note) {
   });
 }
 
+std::string with_proposed(const std::string& sealed, const std::string& identity) {
+  return edited(sealed, [&](hl7::Sealed& opened) { opened.proposed = identity; });
+}
+
 std::string without_nulls(const std::string& sealed) {
   return edited(sealed, [](hl7::Sealed& opened) {
     std::erase_if(opened.context, [](const hl7::ContextItem& item) {

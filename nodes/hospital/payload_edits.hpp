@@ -54,4 +54,7 @@ Request with_merged(const Request& known, Request incoming, const hl7::Sealed& a
 /// `known` as an amendment that changes nothing, for the caller to edit.
 Request restated(const Exam& exam, Request known);
 
+/// Sets Sealed::proposed.
+std::string with_proposed(const std::string& sealed, const std::string& identity);
+
 }  // namespace vigie::hospital

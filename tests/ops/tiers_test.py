@@ -10,7 +10,8 @@ from pathlib import Path
 TESTS = Path(__file__).resolve().parents[1]
 KINDS = {"unit", "scenario", "sim", "e2e"}
 TIERS = {"short", "extended", "long"}
-BENCHMARKS = {"CapacityValidation.DISABLED_AMonthIsReplayedInUnderThirtySeconds"}  # ops/check capacity
+BENCHMARKS = {"CapacityValidation.DISABLED_AMonthIsReplayedInUnderThirtySeconds",  # ops/check capacity
+              "WeekOfResults.DISABLED_KeepsItsCostAndSnapshotWithinBounds"}  # ops/check memory
 
 
 def cases(command):

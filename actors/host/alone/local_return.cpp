@@ -33,7 +33,7 @@ bool is_outcome_unknown(Errc code) { return code >= Errc::no_leader && code <= E
 std::vector<const Memo*> memos_to_forward(const room::State& local,
                                           const std::map<MemoKey, LogIndex>& forwarded) {
   std::vector<const Memo*> memos;
-  for (const MemoKind kind : {MemoKind::patient, MemoKind::alias}) {
+  for (const MemoKind kind : {MemoKind::patient, MemoKind::alias, MemoKind::lost_history}) {
     for (const Memo* memo : local.memos_of(kind)) {
       const auto at = forwarded.find(memo->key);
       if (at == forwarded.end() || at->second != memo->revision) memos.push_back(memo);
@@ -46,12 +46,21 @@ std::vector<const Memo*> memos_to_forward(const room::State& local,
 Batch joined_memo(const room::State& shared, const Memo& local) {
   const Memo* known = shared.memos().find(local.key);
   std::vector<std::string> payloads = known ? known->payloads : std::vector<std::string>();
+  bool has_dropped = false;
   for (const std::string& payload : local.payloads) {
     if (std::ranges::count(payloads, payload) == 0) payloads.push_back(payload);
-    if (payloads.size() > limits::memo_payloads_count) payloads.erase(payloads.begin());
+    if (payloads.size() <= limits::memo_payloads_count) continue;
+    payloads.erase(payloads.begin());
+    has_dropped = true;
   }
-  return {.steps = {{Remember{local.key, std::move(payloads)}}},
-          .memos = {{local.key, known ? known->revision : LogIndex{}}}};
+  // It is spare only if it is so in both rooms.
+  const std::string text = !known || known->text == local.text ? local.text : "";
+  Batch batch{.steps = {{Remember{local.key, std::move(payloads), text}}},
+              .memos = {{local.key, known ? known->revision : LogIndex{}}}};
+  const bool may_have_hazard = known && known->key.kind == MemoKind::patient && known->text.empty();
+  if (has_dropped && may_have_hazard && room::levels::protects_hazards(shared.scalars().level))
+    batch.steps.push_back({lost_history(local.key.hospital)});
+  return batch;
 }
 
 }  // namespace

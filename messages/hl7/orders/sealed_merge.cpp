@@ -162,6 +162,9 @@ void merge_patient(const Sealed& base, const Sealed& newer, Sealed& out) {
     out.identity.visit = base.identity.visit;
     out.pid = with_field_of(base.pid, account_number, out.pid);
     out.pv1 = base.pv1.empty() ? out.pv1 : base.pv1;
+  } else if (out.identity.visit == base.identity.visit && stay_of(out).account.empty() &&
+             !stay_of(base).account.empty()) {
+    out.pid = with_field_of(base.pid, account_number, out.pid);
   }
 }
 

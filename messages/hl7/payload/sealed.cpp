@@ -210,11 +210,9 @@ void put_provenance(std::string& out, const Provenance& provenance) {
 
 /// A person can only confirm an identity that they are shown.
 void put_proposed(std::string& out, const Sealed& sealed) {
-  const auto names_it = [](const ContextItem& item) {
-    return item.remark == Remark::doubtful_patient || item.remark == Remark::doubtful_merge;
-  };
   std::string line;
-  if (std::ranges::any_of(sealed.context, names_it)) put(line, "sent.proposed", sealed.proposed);
+  if (std::ranges::any_of(sealed.context, asks_about_identity))
+    put(line, "sent.proposed", sealed.proposed);
   if (out.size() + line.size() <= limits::sealed_bytes) out += line;
 }
 

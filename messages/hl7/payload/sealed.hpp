@@ -31,6 +31,11 @@ struct Attachment {
 /// Names it among the context.
 ContextItem document_item(const Attachment& attachment);
 
+/// The remarks that Sealed::proposed goes with.
+inline bool asks_about_identity(const ContextItem& item) {
+  return item.remark == Remark::doubtful_patient || item.remark == Remark::doubtful_merge;
+}
+
 using identity::has_name, identity::has_real_name, identity::Identity, identity::is_unnamed;
 
 /// A person of XCN: the requester, a reader.

@@ -7,10 +7,12 @@
 #include <vector>
 
 #include "actors/core/room/exam_lookup.hpp"
+#include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/levels.hpp"
 #include "messages/calendar/civil.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/support/text.hpp"
+#include "messages/types/node/sealed_marks.hpp"
 #include "messages/types/protocol/batch.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/memory/patient_memory.hpp"
@@ -19,6 +21,7 @@
 #include "nodes/hospital/plan/assess.hpp"
 #include "nodes/hospital/plan/exam_changes.hpp"
 #include "nodes/hospital/plan/patient_facts.hpp"
+#include "nodes/hospital/plan/patient_updates.hpp"
 
 namespace vigie::hospital {
 namespace {
@@ -96,9 +99,21 @@ void add_follow_up_steps(std::span<const Step> steps, Batch& follow_up) {
     follow_up.steps.push_back(batch_step(step.command).value());
 }
 
-/// @param command A Submit or an Amend. @return its follow-up.
+/// The exam as it is once its task `identity` has closed.
+std::vector<std::vector<Exam>> without_doubt(std::vector<std::vector<Exam>> found, ExamId settled) {
+  for (std::vector<Exam>& exams : found) {
+    for (Exam& exam : exams) {
+      if (exam.id == settled) room::set_flag(exam, ExamFlag::other_patient, false);
+    }
+  }
+  return found;
+}
+
+/// @param command A Submit or an Amend.
+/// @param confirmed The exam whose identity it confirms. The caller must then use guarded_by().
+/// @return its follow-up.
 Batch complete_requests(const room::State& state, const room::State* shared, UtcTime now,
-                        Command& command) {
+                        Command& command, ExamId confirmed = {}) {
   const auto is_readable = [](const Request& one) {
     return static_cast<bool>(hl7::unseal(one.sealed));
   };
@@ -110,11 +125,13 @@ Batch complete_requests(const room::State& state, const room::State* shared, Utc
     orders.push_back(client_order(request, around));
   OrderLookups lookups(orders, directory.federation, OrderSource::client);
   do {
-    lookups.take_exams(room::look_up(state, lookups.queries()));
+    lookups.take_exams(without_doubt(room::look_up(state, lookups.queries()), confirmed));
   } while (lookups.take_memos(room::recall(state, lookups.keys(), shared)));
   const std::vector<OrderCandidates> candidates = lookups.by_order();
   for (std::size_t i = 0; i < candidates.size(); ++i)
     identify_patient(candidates[i], around, requests_of(command)[i]);
+  if (confirmed && candidates[0].successor)  // the hospital has merged that record since
+    follow_merge(*candidates[0].successor, requests_of(command)[0]);
   Plan plan{{{std::move(command), &orders.front()}}, {}};
   apply_memory(OrderMatches(candidates, around), lookups, plan);
   command = std::move(plan.steps.front().command);
@@ -155,6 +172,31 @@ Batch complete_link(const room::State& state, const room::State* shared, UtcTime
     link.assessment = std::get<Amend>(change).assessment;
   }
   if (!keeps_memos) return {};
+  return guarded_by(state, queries, std::move(follow_up));
+}
+
+/// "Same patient" applies the proposed identity. Any other answer erases it, as another person's
+/// data.
+Batch complete_identity(const room::State& state, const room::State* shared, UtcTime now,
+                        const CloseTask& answer) {
+  if (answer.task != TaskKind::identity || !room::levels::keeps_memos(state.scalars().level))
+    return {};
+  const std::vector<ExamQuery> queries = {{{answer.exam, {}}, {}}};
+  const std::vector<Exam> found = room::look_up(state, queries).front();
+  if (found.empty() || !has_proposed_identity(found[0].request.sealed))
+    return guarded_by(state, queries, {});
+  const Exam& exam = found[0];
+  Command change =
+      Amend{restated(exam, exam.request), {}, true, room::hash_of(exam.request.sealed).low};
+  Request& request = std::get<Amend>(change).request;
+  Batch follow_up;
+  if (answer.same_patient) {
+    request = confirmed_identity(exam, client_surroundings(state, now));
+    follow_up = complete_requests(state, shared, now, change, exam.id);
+  } else {
+    request.sealed = with_proposed(request.sealed, {});
+  }
+  follow_up.steps.insert(follow_up.steps.begin(), batch_step(change).value());
   return guarded_by(state, queries, std::move(follow_up));
 }
 
@@ -256,6 +298,8 @@ void complete_order(const room::State& state, const room::State* shared, UtcTime
                     Proposal& proposal) {
   if (auto* link = std::get_if<LinkOrder>(&proposal.command)) {
     proposal.follow_up = complete_link(state, shared, now, *link);
+  } else if (const auto* close = std::get_if<CloseTask>(&proposal.command)) {
+    proposal.follow_up = complete_identity(state, shared, now, *close);
   } else if (std::holds_alternative<PostMessage>(proposal.command)) {
     proposal.follow_up = complete_message(state, shared, now, proposal);
   } else if (room::levels::keeps_memos(state.scalars().level)) {

@@ -1,6 +1,6 @@
-// Gives a client's Submit, Amend, LinkOrder or ProvideInfo what the listener gives an HL7 order:
-// the patient's known facts and an assessment. It runs at the entry node, on the room's thread, so
-// it serves every version of the SDK.
+// Gives a client's Submit, Amend, LinkOrder, ProvideInfo or confirmed identity what the listener
+// gives an HL7 order: the patient's known facts and an assessment. It runs at the entry node, on
+// the room's thread, so it serves every version of the SDK.
 #pragma once
 
 #include <string>

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,8 +28,15 @@ class MemoSet {
   /// One for each memo that differs from what was found.
   std::vector<Remember> changes() const;
 
+  void note_lost_hazard(EstablishmentId hospital) { losses_.insert(hospital); }
+  const std::set<EstablishmentId>& losses() const { return losses_; }
+  bool is_history_incomplete(EstablishmentId hospital) const {
+    return found_.contains(lost_history_key(hospital));
+  }
+
  private:
   std::map<MemoKey, Remember> found_, current_;
+  std::set<EstablishmentId> losses_;
 };
 
 }  // namespace vigie::hospital

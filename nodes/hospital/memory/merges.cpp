@@ -76,7 +76,7 @@ void remember_merge(MemoSet& memos, const hl7::Order& message) {
   // A merge of the surviving number stands, unless this message undoes it.
   if (last == own || last == merge_key(message, priors[0])) memos.put(own, {patient}, age_class);
   patient.former = identity::number_field(message.prior.pid);
-  patient.identity.visit = message.visit;
+  set_stay(patient, stay_of(hl7::unsealed(message.request.sealed)));
   for (const std::string& prior : priors)
     memos.put(merge_key(message, prior), {patient}, age_class);
 }
@@ -95,7 +95,7 @@ std::optional<Successor> successor_of(const MemoSet& memos, const hl7::Order& or
   return Successor{.key = patient_key(federation, order.request.key.legal_entity, now.identity.ipp),
                    .age_class = static_cast<AgeClass>(memos.text(last)[0] - '0'),
                    .record = hl7::seal_or(now, {}),
-                   .visit = merged[0].identity.visit};
+                   .stay = stay_of(merged[0])};
 }
 
 void MergedPatients::recall(const std::vector<MemoKey>& keys, std::vector<Memo>& found) const {

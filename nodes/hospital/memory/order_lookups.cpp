@@ -19,7 +19,7 @@ bool is_numbered_apart(const hl7::Order& order, std::string_view payload) {
   const auto incoming = identity::patient_of({}, order.request.sealed),
              known = identity::patient_of({}, payload);
   return compare_numbers(incoming, known) == identity::Numbers::different &&
-         identity::compare(incoming, known) == identity::Match::other;
+         identity::compare_for_hazards(incoming, known) == identity::Match::other;
 }
 
 }  // namespace
@@ -37,8 +37,9 @@ OrderLookups::OrderLookups(const std::vector<hl7::Order>& orders, std::string fe
     const hl7::Sealed incoming = hl7::unsealed(order.request.sealed);
     const bool brings_hazard = has_hazard(facts_in(incoming), incoming);
     seeks_numbered_ = seeks_numbered_ || brings_hazard || order.patient_number.empty();
-    seeks_numbered_ |= !order.prior.pid.empty() && order.prior_patient_number.empty();
+    seeks_numbered_ |= order.action == hl7::Action::amend_identity;
     may_bring_hazard_ = may_bring_hazard_ || hl7::is_about_patient(order.action) || brings_hazard;
+    add_key(lost_history_key(order.request.establishment));
     add_patient(order.request.establishment, incoming);
     if (hl7::is_about_patient(order.action)) {
       add_patient(order.request.establishment, order.prior);
@@ -145,7 +146,7 @@ std::vector<OrderCandidates> OrderLookups::by_order() const {
     const hl7::Order& order = *one.order;
     if (auto successor = successor_of(memos, order, federation_)) {
       if (!one.successor) one.successor = successor;
-      one.successor->visit = successor->visit;
+      one.successor->stay = successor->stay;
     }
     if (!hl7::is_about_patient(order.action)) continue;
     for (const Exam* exam : exams()) {  // an alias or a name has led to these
@@ -168,6 +169,8 @@ Batch OrderLookups::guard(std::size_t queries_count) const {
   }
   batch.found = room::fingerprint(results);
   for (const MemoKey& key : keys_) {
+    // It changes with every eviction, and a node below level 12 does not know its kind.
+    if (key.kind == MemoKind::lost_history) continue;
     const auto memo = std::ranges::find(memos_, key, &Memo::key);
     batch.memos.push_back({key, memo == memos_.end() ? LogIndex{} : memo->revision});
   }

@@ -38,7 +38,7 @@ class OrderLookups {
 
   const std::vector<hl7::Order>& orders_;
   std::string federation_;
-  bool seeks_numbered_ = false;    ///< also by name: an order has a hazard, or no number
+  bool seeks_numbered_ = false;    ///< also by name: for a hazard, a new identity, or no number
   bool may_bring_hazard_ = false;  ///< so the exams of namesakes are needed
   std::optional<OrderQueries> of_feed_;
   std::vector<ExamQuery> queries_;

@@ -133,6 +133,9 @@ class MemoryStage {
       plan.steps.push_back(std::move(step));
     }
     add_memo_steps(after_.memos, orders_.order(0), plan);
+    if (!room::levels::protects_hazards(around_.level)) return;
+    for (const EstablishmentId hospital : after_.memos.losses())
+      plan.steps.push_back({lost_history(hospital), &orders_.order(0), true});
   }
 
  private:
@@ -197,7 +200,8 @@ class MemoryStage {
       after_.records_at(request).remember_names(subject.payload, message.time);
     if (room::levels::finds_by_birth_date(around_.level) &&
         !hl7::ins_number(subject.payload).empty())
-      after_.records_at(request).add_aliases(without_stay(subject.payload), message.time, true);
+      after_.records_at(request).add_aliases(without_stay(subject.payload), message.time,
+                                             AliasUse::admission);
   }
 
   /// An exam that is over, or is being cancelled, takes no facts. They still hold for its patient.
@@ -218,12 +222,13 @@ class MemoryStage {
     const bool is_renamed = old && old->payload.identity != now.payload.identity;
     has_learnt_ = has_learnt_ || is_renamed;
     if (!old || is_renamed)
-      after_.records_at(now.request).index_other_names(now.payload, order.time);
+      after_.records_at(now.request).index_other_names(now.payload, order.time, AliasUse::order);
     if (!old || (is_renamed && identifiers_of(now.payload).empty()) ||
         identifiers_of(without_stay(old->payload)) != identifiers_of(without_stay(now.payload)) ||
         hl7::has_real_name(old->payload.identity) != hl7::has_real_name(now.payload.identity)) {
       has_learnt_ = has_learnt_ || old != nullptr;
-      after_.records_at(now.request).add_aliases(without_stay(now.payload), order.time);
+      after_.records_at(now.request)
+          .add_aliases(without_stay(now.payload), order.time, AliasUse::order);
       // An exam that goes to another person may have inherited the first one's normal values.
       const bool is_moved = old && ((order.moved && hl7::has_real_name(old->payload.identity)) ||
                                     compare_names(old->payload.identity, now.payload.identity) ==
@@ -255,11 +260,18 @@ class MemoryStage {
     return after_.records_at(one.request).other_numbers(one.payload);
   }
 
+  void warn_of_lost_history(const ParsedRequest& subject, Facts& added) const {
+    if (!after_.memos.is_history_incomplete(subject.request.establishment)) return;
+    const hl7::ContextItem warning = hl7::remark_item(hl7::Remark::history_incomplete);
+    if (std::ranges::count(subject.payload.context, warning) == 0) added.push_back(warning);
+  }
+
   void complete_request(const PlannedRequest& planned) {
     ParsedRequest own(*planned.request, {});
     std::string sealed = planned.request->sealed;
-    const Facts inherited = facts_beyond(
+    Facts inherited = facts_beyond(
         facts_for(own.payload, after_.about(own), after_.possibly_about(own)), own.payload.context);
+    warn_of_lost_history(own, inherited);
     const std::string former = std::exchange(own.payload.former, other_numbers(own));
     if (!inherited.empty() || former != own.payload.former) {
       own.payload.context.insert(own.payload.context.begin(), inherited.begin(), inherited.end());
@@ -310,6 +322,8 @@ class MemoryStage {
     hl7::Sealed news;
     news.context = facts_for(now.payload, sure,
                              beyond(after_.possibly_about(now), before_.possibly_about(old)));
+    // An exam has inherited its patient's hazards on arrival, but not those of a new identity.
+    if (now.request.patient_key != old.request.patient_key) warn_of_lost_history(now, news.context);
     news.former = other_numbers(now);
     if (news.context.empty() && news.former == now.payload.former) return;
     Exam exam = *exams_[k];

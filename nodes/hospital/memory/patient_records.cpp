@@ -24,15 +24,16 @@ identity::Match compare_records(const hl7::Sealed& one, const hl7::Sealed& other
   return identity::compare(patient_of(one), patient_of(other));
 }
 
-bool is_other_stay(const hl7::Identity& one, const hl7::Identity& other) {
-  return !one.visit.empty() && !other.visit.empty() && one.visit != other.visit;
+bool are_two_stays(const hl7::Sealed& one, const hl7::Sealed& other) {
+  return is_other_stay(stay_of(one), stay_of(other));
 }
 
 /// The record takes the identity that tells most; one that an ADT message has corrected stays.
 void improve_identity(hl7::Sealed& record, const hl7::Sealed& patient) {
   const auto rank = [](const hl7::Sealed& one) {
     return std::tuple(!one.identity.ipp.empty(), hl7::has_real_name(one.identity),
-                      static_cast<bool>(one.record_time), one.pid.size());
+                      static_cast<bool>(one.record_time),
+                      hl7::piece(one.pid, '|', 4).size() + hl7::piece(one.pid, '|', 6).size());
   };
   const hl7::Sealed incoming = identity_record(patient);
   // The record keeps an INS that only one of the two has.
@@ -44,10 +45,10 @@ void improve_identity(hl7::Sealed& record, const hl7::Sealed& patient) {
       (!is_corrected || incoming.identity.ipp != record.identity.ipp))
     return;
   add_former_name(record.former_names, record.identity, incoming.identity);
-  const std::string visit = record.identity.visit;
+  const identity::Stay stay = stay_of(record.identity.visit.empty() ? incoming : record);
   record.pid = incoming.pid;
   record.identity = incoming.identity;
-  if (!visit.empty()) record.identity.visit = visit;
+  set_stay(record, stay);
 }
 
 void add_history(Facts& history, const hl7::Sealed& record) {
@@ -103,15 +104,13 @@ Records records_meant_by(const hl7::Order& message, const hl7::Sealed& patient, 
   std::erase_if(meant, [&](const hl7::Sealed& record) {
     if (!message.moved)
       return identity::compare(patient_of(record), incoming) != identity::Match::same;
-    const std::string& visit = record.identity.visit;
-    return visit.empty() || (std::ranges::count(message.moved->visits, visit) == 0 &&
-                             std::ranges::count(message.moved->accounts, visit) == 0);
+    return moves_with(*message.moved, record) != Moves::yes;
   });
   if (!meant.empty() || message.moved || records.size() != 1) return meant;
   const hl7::Identity& known = records.front().identity;
   const bool is_other = hl7::is_unnamed(known)
-                            ? is_other_sex(known, now) || is_other_stay(known, now)
-                            : !is_merge && is_other_stay(known, now) &&
+                            ? is_other_sex(known, now) || are_two_stays(records.front(), patient)
+                            : !is_merge && are_two_stays(records.front(), patient) &&
                                   compare_names(known, now) != identity::Names::similar;
   return is_other || !(is_merge || hl7::has_real_name(now)) ? Records() : records;
 }
@@ -129,8 +128,10 @@ std::vector<std::string> identifiers_of(const hl7::Sealed& patient) {
   if (const std::string ins = hl7::ins_number(patient); !ins.empty()) all.push_back("INS\n" + ins);
   const hl7::Identity& who = patient.identity;
   const bool lacks_one = who.ipp.empty() != hl7::ins_number(patient).empty();
-  if (lacks_one && !who.visit.empty() && hl7::has_real_name(who))
-    all.push_back("stay\n" + who.visit);
+  if (!lacks_one || who.visit.empty() || !hl7::has_real_name(who)) return all;
+  all.push_back("stay\n" + who.visit);
+  const std::string account = stay_of(patient).account;
+  if (!account.empty() && account != who.visit) all.push_back("stay\n" + account);
   return all;
 }
 
@@ -158,6 +159,7 @@ hl7::Sealed identity_record(const hl7::Sealed& patient) {
   hl7::Sealed record;
   record.pid = fmt::format("PID|||{}||{}", numbers, hl7::piece(patient.pid, '|', 6));
   record.identity = patient.identity;
+  set_stay(record, stay_of(patient));
   record.former_names = patient.former_names;
   const std::string ins = hl7::ins_number(patient);
   if (!ins.empty()) record.former = hl7::ins_index_entry(ins);
@@ -183,7 +185,7 @@ std::vector<PatientRecords::Stored> PatientRecords::records_of(const hl7::Sealed
   std::vector<Stored> found;
   std::set<MemoKey> visited;
   for (hl7::Sealed& identity : identities_of(patient)) {
-    if (identity.identity.visit.empty()) identity.identity.visit = patient.identity.visit;
+    if (identity.identity.visit.empty()) set_stay(identity, stay_of(patient));
     for (const std::string& identifier : identifiers_of(identity)) {
       const MemoKey key = key_of(identifier);
       const bool is_again = !visited.insert(key).second;
@@ -245,7 +247,7 @@ void PatientRecords::retire(const hl7::Order& merge, hl7::Sealed& survivor) {
     if (alias.former.empty() || alias.former != survivor.former) continue;
     const MemoKey by_ins = key_of("INS\n" + hl7::ins_number(alias), MemoKind::alias);
     remove({by_ins, alias});
-    add_aliases(survivor, merge.time);
+    add_aliases(survivor, merge.time, AliasUse::order);
   }
 }
 
@@ -265,14 +267,15 @@ void PatientRecords::remember_names(hl7::Sealed patient, const hl7::MessageTime&
   for (const hl7::Sealed& old : variants_of(patient, MemoKind::alias)) patient.former = old.former;
   const MemoKey key = key_of(patient.identity.ipp, MemoKind::alias);
   if (memos_.payloads(key).size() == variants_of(patient, MemoKind::alias).size())
-    add_alias(key, patient, time, true);
+    add_alias(key, patient, time, AliasUse::admission);
 }
 
-void PatientRecords::index_other_names(const hl7::Sealed& patient, const hl7::MessageTime& time) {
+void PatientRecords::index_other_names(const hl7::Sealed& patient, const hl7::MessageTime& time,
+                                       AliasUse use) {
   Records all = variants_of(patient, MemoKind::alias);
   if (!patient.former_names.empty() && !identifiers_of(patient).empty()) all.push_back(patient);
   for (const hl7::Sealed& one : all) {
-    for (const MemoKey& key : name_keys(hospital_, one)) add_alias(key, one, time);
+    for (const MemoKey& key : name_keys(hospital_, one)) add_alias(key, one, time, use);
   }
 }
 
@@ -293,7 +296,7 @@ Facts PatientRecords::possible_hazards(const hl7::Sealed& patient) const {
   for (const MemoKey& key : keys) {
     for (const MemoKind kind : {MemoKind::alias, MemoKind::patient}) {
       for (const hl7::Sealed& other : memos_.payloads({hospital_, kind, key.subject})) {
-        identity::Match match = compare_records(other, known);
+        identity::Match match = compare_for_hazards(patient_of(other), patient_of(known));
         for (const hl7::Sealed& one : variants) {
           if (match == identity::Match::other && other.identity.ipp.empty())
             match = std::min(compare_records(other, one), identity::Match::possibly);
@@ -304,7 +307,7 @@ Facts PatientRecords::possible_hazards(const hl7::Sealed& patient) const {
         // Of the unidentified patients under one number, a merge is about the one in its stay.
         const Records merge = memos_.payloads(key_of(other.identity.ipp, MemoKind::merge));
         if (hl7::is_unnamed(other.identity) && other.identity.ipp != known.identity.ipp &&
-            !merge.empty() && is_other_stay(merge[0].identity, other.identity))
+            !merge.empty() && are_two_stays(merge[0], other))
           continue;
         Facts theirs = kind == MemoKind::alias ? history_of(other) : other.context;
         if (!identifiers_of(other).empty()) theirs = current_facts(theirs);
@@ -332,57 +335,7 @@ void PatientRecords::learn_by_name(const hl7::Sealed& patient, const Facts& fact
     Facts& all =
         (known == records.end() ? records.emplace_back(identity_record(patient)) : *known).context;
     std::ranges::copy(facts_beyond(alarming_facts(facts, patient), all), std::back_inserter(all));
-    memos_.put(key, records);
-  }
-}
-
-void PatientRecords::remove(const Stored& stored) {
-  Records records = memos_.payloads(stored.key);
-  std::erase(records, stored.record);
-  memos_.put(stored.key, records);
-}
-
-void PatientRecords::store(hl7::Sealed record) {
-  const std::vector<std::string> identifiers = identifiers_of(record);
-  if (identifiers.empty()) return;
-  add_aliases(record, record.facts_time);
-  if (has_hazard(record.context, record)) {
-    index_other_names(record, record.facts_time);
-    for (const MemoKey& key : name_keys(hospital_, record))
-      add_alias(key, record, record.facts_time);
-  }
-  const MemoKey key = key_of(identifiers.front());
-  Records records = memos_.payloads(key);
-  std::erase_if(records, [&](const hl7::Sealed& old) {
-    return old.identity == record.identity && old.pid == record.pid &&
-           facts_beyond(old.context, record.context).empty();
-  });
-  records.push_back(std::move(record));
-  memos_.put(key, records);
-}
-
-void PatientRecords::add_alias(const MemoKey& key, const hl7::Sealed& patient,
-                               const hl7::MessageTime& time, bool is_spare) {
-  hl7::Sealed alias = identity_record(patient);
-  alias.facts_time.sent = time.sent.substr(0, 8);  // renews the memo at most once a day
-  Records aliases = memos_.payloads(key);
-  const std::string mark = aliases.empty() ? "spare" : memos_.text(key);
-  std::erase_if(aliases, [&](const hl7::Sealed& old) {
-    return old.identity.ipp == alias.identity.ipp &&
-           (!old.identity.ipp.empty() || hl7::ins_number(old) == hl7::ins_number(alias));
-  });
-  aliases.push_back(std::move(alias));
-  memos_.put(key, aliases, is_spare ? mark : "");
-}
-
-void PatientRecords::add_aliases(const hl7::Sealed& patient, const hl7::MessageTime& time,
-                                 bool is_spare) {
-  const std::vector<std::string> identifiers = identifiers_of(patient);
-  const bool is_padded =
-      patient.identity.ipp.starts_with('0') && hl7::has_real_name(patient.identity);
-  const bool has_both = !patient.identity.ipp.empty() && !hl7::ins_number(patient).empty();
-  for (std::size_t i = is_padded || has_both ? 0 : 1; i < identifiers.size(); ++i) {
-    add_alias(key_of(identifiers[i], MemoKind::alias), patient, time, is_spare);
+    put_records(key, std::move(records));
   }
 }
 
@@ -408,10 +361,23 @@ void PatientRecords::learn(const hl7::Sealed& patient, const Facts& facts,
   if (!has_facts && !has_moved) return;
   if (has_facts) note_arrival(message, incoming, arrival, record);
   // The facts of several stays do not move with one of them.
-  if (has_news && is_other_stay(record.identity, patient.identity)) record.identity.visit.clear();
-  add_aliases(patient, message.time);  // also for a later stay
+  if (has_news && are_two_stays(record, patient)) set_stay(record, {});
+  // Also for a later stay.
+  add_aliases(patient, message.time,
+              has_hazard(record.context, record) ? AliasUse::hazard : AliasUse::admission);
   for (const Stored& stored : found) remove(stored);
   store(std::move(record));
+}
+
+/// A merge may give the survivor's account, or the number may be shared by unidentified patients.
+/// Their records therefore stay, and the survivor gets their hazards with a caveat.
+void PatientRecords::copy_from_other_accounts(const hl7::Order& merge, const hl7::Sealed& survivor,
+                                              const hl7::TimeReference& time) {
+  for (const hl7::Sealed& record : memos_.payloads(key_of(merge.prior_patient_number))) {
+    if (match_prior(merge, record) == identity::Match::same &&
+        compare_stays(stay_of(record), stay_of(survivor)) == identity::Stays::other_account)
+      learn(survivor, moved_facts(current_facts(record.context), record), merge, time);
+  }
 }
 
 void PatientRecords::follow(const hl7::Order& message, const hl7::TimeReference& time) {
@@ -444,6 +410,8 @@ void PatientRecords::follow(const hl7::Order& message, const hl7::TimeReference&
       if (match_prior(message, alias) == identity::Match::same) remove({key, alias});
     }
   }
+  if (meant.empty() && !prior.empty() && !message.moved)
+    copy_from_other_accounts(message, patient, time);
   for (const auto& [key, before] : meant) {
     hl7::Sealed record = before;
     const bool renames = hl7::has_real_name(patient.identity) &&
@@ -456,9 +424,9 @@ void PatientRecords::follow(const hl7::Order& message, const hl7::TimeReference&
       record.context = moved_facts(record.context, record);
     add_former_name(record.former_names, record.identity, patient.identity);
     if (message.moved) record.former_names.clear();
-    const std::string visit = std::exchange(record.identity, patient.identity).visit;
-    record.identity.visit = visit;
+    record.identity = patient.identity;
     record.pid = patient.pid;
+    set_stay(record, stay_of(before));
     record.former = patient.former;
     if (message.changes_only_ins) take_numbers(message, before, record);
     record.record_time = message.time;

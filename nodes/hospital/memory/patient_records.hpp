@@ -7,6 +7,7 @@
 // to all unidentified patients. A memo therefore lists records, and identities are compared.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -31,6 +32,13 @@ inline MemoKey retired_key(EstablishmentId hospital, const std::string& number) 
 /// Only what identifies the patient and the stay: no address or phone number.
 hl7::Sealed identity_record(const hl7::Sealed& patient);
 
+/// Why an alias is written, which decides how long it must last.
+enum class AliasUse : std::uint8_t {
+  admission,  ///< or a normal value: it is spare, unless the patient has a hazard
+  order,      ///< or a merge
+  hazard      ///< it must not expire before the record
+};
+
 class PatientRecords {
  public:
   /// @param memos Must outlive it.
@@ -46,15 +54,14 @@ class PatientRecords {
   void learn(const hl7::Sealed& patient, const Facts& facts, const hl7::Order& message,
              const hl7::TimeReference& time);
   /// For messages that have only one of the identifiers, or the number without leading zeros.
-  /// @param is_spare No order or fact needs them yet, so the room may evict them first.
-  void add_aliases(const hl7::Sealed& patient, const hl7::MessageTime& time, bool is_spare = false);
+  void add_aliases(const hl7::Sealed& patient, const hl7::MessageTime& time, AliasUse use);
   /// Follows an ADT message that corrects an identity, merges two patients or moves a stay.
   void follow(const hl7::Order& message, const hl7::TimeReference& time);
 
   /// Keeps the names of a correction, for messages that arrive later with the former ones.
   void remember_names(hl7::Sealed patient, const hl7::MessageTime& time);
   /// Lets a message without a number find the patient by former or corrected names.
-  void index_other_names(const hl7::Sealed& patient, const hl7::MessageTime& time);
+  void index_other_names(const hl7::Sealed& patient, const hl7::MessageTime& time, AliasUse use);
 
  private:
   std::vector<hl7::Sealed> variants_of(const hl7::Sealed& patient, MemoKind kind) const;
@@ -66,9 +73,12 @@ class PatientRecords {
   std::vector<hl7::Sealed> identities_of(const hl7::Sealed& patient) const;
   std::vector<Stored> records_of(const hl7::Sealed& patient) const;
   void add_alias(const MemoKey& key, const hl7::Sealed& patient, const hl7::MessageTime& time,
-                 bool is_spare = false);
+                 AliasUse use);
   void retire(const hl7::Order& merge, hl7::Sealed& survivor);
+  void copy_from_other_accounts(const hl7::Order& merge, const hl7::Sealed& survivor,
+                                const hl7::TimeReference& time);
   void learn_by_name(const hl7::Sealed& patient, const Facts& facts);
+  void put_records(const MemoKey& key, std::vector<hl7::Sealed> records);
   void remove(const Stored& stored);
   void store(hl7::Sealed record);
 

@@ -75,6 +75,27 @@ identity::Match match_prior(const hl7::Order& order, const hl7::Sealed& payload)
   return std::min(identity::compare(known, prior), Match::possibly);
 }
 
+Moves moves_with(const hl7::MovedStay& stay, const hl7::Sealed& payload) {
+  const identity::Stay own = stay_of(payload);
+  const auto compare = [](const std::vector<std::string>& incoming, std::string_view number) {
+    if (incoming.empty() || number.empty()) return Moves::perhaps;
+    return std::find(incoming.begin(), incoming.end(), number) != incoming.end() ? Moves::yes
+                                                                                 : Moves::no;
+  };
+  const Moves by_account = compare(stay.accounts, own.account);
+  const Moves by_visit = compare(stay.visits, own.visit);
+  if (stay.is_visit && by_visit != Moves::perhaps) return by_visit;
+  if (by_account == Moves::no ||
+      (by_account == Moves::yes && (!stay.is_visit || stay.visits.empty()))) {
+    return by_account;
+  }
+  // Many hospitals have one number for account and visit, and write it in either place.
+  const bool has_number = by_visit == Moves::yes ||
+                          compare(stay.accounts, payload.identity.visit) == Moves::yes ||
+                          compare(stay.visits, payload.identity.visit) == Moves::yes;
+  return has_number ? Moves::yes : Moves::perhaps;
+}
+
 std::vector<std::string> stays_named_in(const hl7::Order& record) {
   const hl7::Sealed incoming = hl7::unsealed(record.request.sealed);
   std::vector<std::string> stays = {incoming.identity.visit, account_number_of(incoming)};
@@ -153,7 +174,8 @@ bool follow_merge(const Successor& successor, Request& request) {
   const std::string from = chart_number(ordered), to = chart_number(merged);
   if (from == to) return true;
   if (incoming.ipp.empty()) merged.ins = ordered.ins;
-  merged.who.visit = successor.visit;
+  merged.stay = successor.stay;
+  merged.who.visit = merged.stay.visit.empty() ? merged.stay.account : merged.stay.visit;
   if (!incoming.ipp.empty()) merged.former_numbers = {{incoming.ipp, {}, {}}};
   const bool is_theirs = hl7::may_change_order(merged, ordered) &&
                          (successor.has_order || !is_other_sex(incoming, now));
@@ -166,6 +188,7 @@ bool follow_merge(const Successor& successor, Request& request) {
     if (successor.age_class != AgeClass::unknown) request.age_class = successor.age_class;
   }
   request.sealed = noted(request.sealed, note);
+  if (!is_theirs) request.sealed = with_proposed(request.sealed, successor.record);
   request.flags = request.flags | ExamFlag::identity_provisional;
   return is_theirs;
 }

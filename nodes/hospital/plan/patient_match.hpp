@@ -2,6 +2,7 @@
 // the digits of a number alone, and equal digits may be two people's numbers.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -26,6 +27,9 @@ inline const std::string& chart_number(const identity::Patient& one) {
   return one.who.ipp.empty() ? one.ins : one.who.ipp;
 }
 
+enum class Moves : std::uint8_t { yes, no, perhaps };
+/// Whether an exam or a record belongs to the stay that moves.
+Moves moves_with(const hl7::MovedStay& stay, const hl7::Sealed& payload);
 /// The visit and account numbers that an ADT message is about.
 std::vector<std::string> stays_named_in(const hl7::Order& record);
 /// The exam has no patient number, and belongs to one of those stays.
@@ -44,9 +48,9 @@ std::string indexed_by_ins(const std::string& sealed);
 struct Successor {
   PatientKey key;
   AgeClass age_class = AgeClass::unknown;
-  std::string record;      ///< sealed: the identity alone
-  bool has_order = false;  ///< an exam of theirs has the order's number already
-  std::string visit = {};  ///< the stay that the merge named, if any
+  std::string record;        ///< sealed: the identity alone
+  bool has_order = false;    ///< an exam of theirs has the order's number already
+  identity::Stay stay = {};  ///< that the merge named, if any
 };
 
 /// The order's own patient number is among `numbers`, and no other authority has given it.

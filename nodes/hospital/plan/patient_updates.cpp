@@ -1,15 +1,14 @@
 #include "nodes/hospital/plan/patient_updates.hpp"
 
 #include <algorithm>
-#include <cstdint>
 #include <string>
 #include <utility>
 
 #include "actors/core/room/rules/levels.hpp"
 #include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/identity.hpp"
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/orders/unapplied.hpp"
-#include "messages/hl7/syntax/message.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/payload_edits.hpp"
@@ -18,31 +17,6 @@
 
 namespace vigie::hospital {
 namespace {
-
-enum class Moves : std::uint8_t { yes, no, perhaps };
-
-/// Is the exam of the stay that moves?
-Moves moves_with(const hl7::MovedStay& stay, const hl7::Sealed& exam) {
-  constexpr int account_piece = 19, visit_piece = 20;  // PID-18, PV1-19
-  const auto compare = [](const std::vector<std::string>& incoming, std::string_view field) {
-    const std::string_view number = hl7::piece(field, '^', 1);
-    if (incoming.empty() || number.empty()) return Moves::perhaps;
-    return std::find(incoming.begin(), incoming.end(), number) != incoming.end() ? Moves::yes
-                                                                                 : Moves::no;
-  };
-  const Moves by_account = compare(stay.accounts, hl7::piece(exam.pid, '|', account_piece));
-  const Moves by_visit = compare(stay.visits, hl7::piece(exam.pv1, '|', visit_piece));
-  if (stay.is_visit && by_visit != Moves::perhaps) return by_visit;
-  if (by_account == Moves::no ||
-      (by_account == Moves::yes && (!stay.is_visit || stay.visits.empty()))) {
-    return by_account;
-  }
-  // Many hospitals have one number for account and visit, and write it in either place.
-  const bool has_number = by_visit == Moves::yes ||
-                          compare(stay.accounts, exam.identity.visit) == Moves::yes ||
-                          compare(stay.visits, exam.identity.visit) == Moves::yes;
-  return has_number ? Moves::yes : Moves::perhaps;
-}
 
 /// A change named another patient than its order's exam has, and a regulator was to judge: now the
 /// hospital has said that they are one.
@@ -55,12 +29,19 @@ const Exam* first_of(const Exam& exam, const std::vector<Exam>& theirs) {
   return has(exam.flags, ExamFlag::other_patient) && at != theirs.end() ? &*at : nullptr;
 }
 
+bool shares_account(const identity::Stay& one, const identity::Stay& other) {
+  return !one.account.empty() && one.account == other.account;
+}
+
 /// The patients of an exam and of an ADT message that found it, with what the lookup has shown.
 std::pair<identity::Patient, identity::Patient> patients_of(const Exam& exam,
                                                             const hl7::Order& order) {
   identity::Patient known = patient_of(exam.request), incoming = patient_of(order.request);
   if (exam.request.patient_key && known.who.ipp.empty()) known.who.ipp = incoming.who.ipp;
-  if (is_known_by_stay(exam, order)) incoming.who.visit = known.who.visit;
+  if (is_known_by_stay(exam, order)) {
+    incoming.who.visit = known.who.visit;
+    if (order.moved || shares_account(known.stay, incoming.stay)) incoming.stay = known.stay;
+  }
   // A message that identifies a patient may list their temporary number beside the new one.
   const bool identifies = !hl7::has_real_name(known.who) && hl7::has_real_name(incoming.who);
   incoming.former_numbers = hl7::patient_numbers(order.prior);
@@ -121,9 +102,14 @@ class PatientUpdate {
     if (is_older && !is_new_merge()) return add_context(true);
     const bool names_unknown =
         !hl7::has_real_name(known_.identity) && hl7::has_real_name(record_.identity);
-    if (match_ == identity::Match::other) {  // an unidentified patient's number, in another stay
+    if (is_for_another_unidentified(theirs)) {
       const auto is_meant = [&](const Exam& one) {
-        return PatientUpdate(order_, one, around_).match_ == identity::Match::same;
+        const PatientUpdate other(order_, one, around_);
+        // The survivor's own exam does not show whom a merge is about.
+        const bool was_merged =
+            other.prior_ == identity::Match::same || !other.known_.former_names.empty();
+        return other.match_ == identity::Match::same &&
+               (was_merged || prior_ != identity::Match::same);
       };
       const bool matters = names_unknown || has_hazard(record_.context, record_);
       return matters && std::ranges::none_of(theirs, is_meant) ? std::optional(doubt())
@@ -134,6 +120,13 @@ class PatientUpdate {
         !known_.by_record)
       return doubt();
     return states_identity || names_unknown ? correct(theirs) : add_context(false);
+  }
+
+  /// Applies the identity that doubt() proposed.
+  Request confirm(bool is_move) {
+    Request request = is_move ? move() : correct({});
+    request.flags = restated(exam_, {}).flags;  // the person who confirms is not asked again
+    return request;
   }
 
   /// @param is_outdated The identity that it gives has been corrected since.
@@ -172,6 +165,24 @@ class PatientUpdate {
   }
 
  private:
+  /// A hospital may give one number to all its unidentified patients.
+  bool is_for_another_unidentified(const std::vector<Exam>& theirs) const {
+    if (prior_ != identity::Match::same) return match_ == identity::Match::other;
+    const identity::Stay own = stay_of(known_), named = stay_of(record_);
+    const identity::Stays stays = compare_stays(own, named);
+    if (stays == identity::Stays::other_visit) return match_ == identity::Match::other;
+    if (stays == identity::Stays::same || named == identity::Stay{} ||
+        !hl7::is_unnamed(known_.identity))
+      return false;
+    // The merge names this patient's number, but so does the exam of another stay.
+    return std::ranges::any_of(theirs, [&](const Exam& exam) {
+      const identity::Patient one = patient_of(exam.request);
+      if (!is_other_stay(one.stay, own) || shares_account(one.stay, own)) return false;
+      if (compare_numbers(one, patient_of(order_.prior)) != identity::Numbers::own) return false;
+      return hl7::is_unnamed(one.who) || compare_stays(one.stay, named) == identity::Stays::same;
+    });
+  }
+
   /// The hospital corrects an identity under its number, however much the names differ.
   bool may_replace_identity() const {
     using identity::Numbers;
@@ -266,7 +277,18 @@ class PatientUpdate {
     if (is_news && room::levels::doubts_identity_on_change(around_.level)) {
       request_.flags = request_.flags | ExamFlag::other_patient;
     }
+    if (is_news) known_.proposed = proposal();
     return with(std::move(incoming));
+  }
+
+  /// The message's identity, with a remark if a stay moves. Empty: it cannot replace the exam's.
+  std::string proposal() const {
+    const bool drops_number = record_.identity.ipp.empty() && !known_.identity.ipp.empty();
+    if (!hl7::has_real_name(record_.identity) || drops_number) return {};
+    hl7::Sealed patient = hl7::unsealed(identity_only(order_.request.sealed));
+    patient.record_time = record_.record_time;
+    if (order_.moved) patient.context = {hl7::remark_item(hl7::Remark::hazards_moved)};
+    return hl7::seal_or(std::move(patient), {});
   }
 
   const hl7::Order& order_;
@@ -291,6 +313,25 @@ std::optional<Request> patient_update(const hl7::Order& order, const Exam& exam,
 std::optional<Request> context_update(const hl7::Order& order, const Exam& exam,
                                       const Surroundings& around) {
   return PatientUpdate(order, exam, around).add_context(false);
+}
+
+Request confirmed_identity(const Exam& exam, const Surroundings& around) {
+  hl7::Sealed known = hl7::unsealed(exam.request.sealed);
+  hl7::Sealed patient = hl7::unsealed(std::exchange(known.proposed, {}));
+  const bool is_move = !std::exchange(patient.context, {}).empty();
+  std::erase_if(known.context, hl7::asks_about_identity);
+  Exam answered = exam;
+  answered.request.sealed = hl7::seal_or(std::move(known), exam.request.sealed);
+  hl7::Order record;
+  record.action = hl7::Action::amend_identity;
+  record.patient_number = patient.identity.ipp;
+  record.request = exam.request;
+  record.request.patient_key =
+      patient_key(around.federation, exam.request.key.legal_entity, patient.identity.ipp);
+  record.request.age_class =
+      hl7::age_class(hl7::age_years(patient.identity.birth_date, french_day(around.time.now)));
+  record.request.sealed = hl7::seal_or(std::move(patient), {});
+  return PatientUpdate(record, answered, around).confirm(is_move);
 }
 
 PatientKey key_in_record(const hl7::Order& order, const Exam& exam, std::string_view federation) {

@@ -21,6 +21,9 @@ std::optional<Request> patient_update(const hl7::Order& order, const Exam& exam,
 std::optional<Request> context_update(const hl7::Order& order, const Exam& exam,
                                       const Surroundings& around);
 
+/// The request that `exam` is to have once a person has confirmed its Sealed::proposed.
+Request confirmed_identity(const Exam& exam, const Surroundings& around);
+
 /// The number by which the exam is found stays its own while the patient's record has it.
 PatientKey key_in_record(const hl7::Order& order, const Exam& exam, std::string_view federation);
 

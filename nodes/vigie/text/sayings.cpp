@@ -127,7 +127,8 @@ std::string task_decided_by(std::string_view name, const std::string& exam) {
   if (name == "hand_over") return "garder " + exam + " MOTIF ou donner " + exam + " A_QUI";
   if (name == "identity")
     return fmt::format(
-        "voir {0}, puis fait {0} identite MOTIF (deux examens sous un numéro : meme-patient {0} "
+        "voir {0}, puis identifier {0} MOTIF (prend l'identité donnée par l'hôpital) ou fait {0} "
+        "identite MOTIF (garde la sienne ; deux examens sous un numéro : meme-patient {0} "
         "L_AUTRE ou autre-patient {0})",
         exam);
   if (name == "phoned_before") {

@@ -59,6 +59,30 @@ TEST(Identity, FollowsTheTableOfTheManual) {
   EXPECT_EQ(verdict(known, elsewhere, "A"), 'O');
 }
 
+TEST(Identity, AnAccountNumberProvesNothingAboutAVisitExceptAtLevelEleven) {
+  const auto with_account = [](const std::string& number, const std::string& account) {
+    return recorded(number + "^^^NORD^PI^" + std::string(15, '|') + account,
+                    "INCONNU/X///" + account);
+  };
+  const Patient visiting = recorded("71", "INCONNU/X///V1");
+  EXPECT_EQ(verdict(visiting, with_account("71", "S1")), 'P');
+  EXPECT_EQ(verdict(visiting, with_account("71", "V1")), 'P');
+  EXPECT_EQ(verdict(visiting, with_account("", "V1")), 'P');
+  EXPECT_EQ(verdict(with_account("71", "S1"), with_account("71", "S1")), 'S');
+  EXPECT_EQ(verdict(with_account("71", "S1"), with_account("71", "S2")), 'O');
+  EXPECT_EQ(compare_at_level_11(visiting, with_account("71", "S1")), Match::other);
+}
+
+TEST(Identity, NamesakesShareHazardsUnlessTheirHospitalOrQualifiedInsDiffers) {
+  const Patient known = recorded("71^^^NORD", helene, "id.ins=259\n");
+  Patient namesake = recorded("8342^^^NORD", helene);
+  EXPECT_EQ(compare_for_hazards(known, namesake), Match::possibly);
+  EXPECT_EQ(compare_for_hazards(known, recorded("8342^^^NORD", helene, "id.ins=258\n")),
+            Match::other);
+  namesake.hospital = {2};
+  EXPECT_EQ(compare_for_hazards(known, namesake), Match::other);
+}
+
 TEST(Identity, RecognisesTheNamesThatScannersWrite) {
   for (const char* names :
        {"LEBOEUF/HELENE", "LEBOEUF HELENE", "LEBOEUF/H/1959", "LEB?UF/H?l?ne/19590403/O",

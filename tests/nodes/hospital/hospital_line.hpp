@@ -45,8 +45,9 @@ class Hospital final : public Intake, public ExamLookup, public hospital::Archiv
     EXPECT_TRUE(parsed) << message;
     auto orders = hl7::map_message(*parsed, feed, {2026, 3, 14});
     if (!orders) return orders.refusal();
-    hospital::OrderRun::Context context{std::make_shared<Directory>(night.room.directory()), "test",
-                                        true, unknown_status};
+    const auto directory =
+        fixed_directory ? fixed_directory : std::make_shared<Directory>(night.room.directory());
+    hospital::OrderRun::Context context{directory, "test", true, unknown_status};
     context.merges = &merges;
     context.feed = "timone-ris";  // the recipient in the directory
     told.clear();
@@ -145,7 +146,8 @@ class Hospital final : public Intake, public ExamLookup, public hospital::Archiv
 
   Night night;
   hl7::Feed feed;
-  std::string sent_at = "20260314210000";  ///< MSH-7 of what is sent next
+  std::shared_ptr<Directory> fixed_directory;  ///< spares each message a copy of the room's
+  std::string sent_at = "20260314210000";      ///< MSH-7 of what is sent next
   hospital::MergedPatients merges;
   std::function<Errc(const Command&)> refusal_for;  ///< answers in the room's place, unless ok
   int barriers = 0;

@@ -14,7 +14,7 @@ import {ExamLine, PhonedResults, ReportTexts} from '../exam/brief';
 import {Checklist, checklistOf, checksFor, type Corrections} from '../exam/checklist';
 import {patientLine} from '../exam/facts';
 import {NewTexts} from '../exam/history';
-import {ChangedValues} from '../exam/order';
+import {ChangedValues, IdentityWarnings} from '../exam/order';
 import {InstructionCall, ResultCall, resultCallOf} from '../waits/instructions';
 import {
   actionLabel,
@@ -232,6 +232,7 @@ function ActionDialog(props: ActionProps) {
       {/* An acknowledgement shows the values that it sends. */}
       <ExamLine exam={action.name === 'ack_change' ? exam : newest} />
       {details && <ChangedValues exam={details} />}
+      {details && action.name === 'same_patient' && <IdentityWarnings exam={details} />}
       {details && <NewTexts exam={details} />}
       {details && action.name === 'take_over' && <PhonedResults exam={details} />}
       {action.name === 'provide_info' && <p className="callout calm">{newest.open_question}</p>}

@@ -14,7 +14,7 @@ import {CallScript, InstructionCall} from '../waits/instructions';
 import {criticalText, Findings, protocolText, Side} from './facts';
 import {ExamNotes, NewTexts, reasonText} from './history';
 import {Studies} from './images';
-import {ChangedValues} from './order';
+import {ChangedValues, IdentityWarnings} from './order';
 import {ReportText} from './report_text';
 import {examName} from './wording';
 
@@ -172,6 +172,7 @@ const reasons: Record<string, ComponentType<{exam: Exam}>> = {
     return note ? <Quote note={note} /> : null;
   },
   review_change: ChangeToReview,
+  identity: IdentityWarnings,
   images_stalled: StalledImages,
   unapproved_scan: UnapprovedScan,
   unsent_revision: ({exam}) => (

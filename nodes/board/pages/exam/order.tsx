@@ -122,3 +122,9 @@ export function ChangedValues({exam: {order}}: {exam: OrderProps}) {
     </div>
   );
 }
+
+/** Those that do not stop the exam; ChangedValues has the others. */
+export function IdentityWarnings({exam: {order}}: {exam: OrderProps}) {
+  const warnings = worded(order)?.warnings.filter(({code}) => code === 'identity');
+  return <>{orderLines(warnings?.map(({text}) => text))}</>;
+}

@@ -53,6 +53,7 @@ export function ExamActions({screen, exam, names, onDone, ...appearance}: ExamAc
 const main: ActionName[] = ['claim', 'resume'];
 const common: ActionName[] = [
   'record_call',
+  'same_patient',
   'provide_info',
   'ack_critical',
   'grant_cancel',

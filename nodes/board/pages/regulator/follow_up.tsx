@@ -2,6 +2,7 @@
 
 import {useState, type ReactNode} from 'react';
 
+import {offers} from '../actions/actions';
 import type {ActionName, ExamState} from '../common/api_types';
 import {tr} from '../common/labels';
 import {command, type Link} from '../common/link';
@@ -114,10 +115,16 @@ function TaskButtons(props: TodoProps) {
   } = props;
   const isIdentity = task.task === 'identity';
   const closing = isIdentity
-    ? {label: tr('reg_identity_ok'), text: tr('reg_identity_how')}
+    ? {
+        label: tr(offers(row, 'same_patient') ? 'reg_identity_keep' : 'reg_identity_ok'),
+        text: tr('reg_identity_how'),
+      }
     : {label: tr('reg_done')};
   return (
     <>
+      {isIdentity && (
+        <ExamActions screen={screen} exam={row} names={['same_patient']} isSmall onDone={onDone} />
+      )}
       {(isIdentity || task.task === 'order_awaited') && (
         <MergeButton screen={screen} exam={row} isSmall onDone={onDone} />
       )}

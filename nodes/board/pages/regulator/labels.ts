@@ -144,6 +144,7 @@ addTexts({
   ],
   reg_for_physician: ['Le médecin régulateur décide.', 'The physician decides.'],
   reg_identity_ok: ['Identité vérifiée', 'Identity checked'],
+  reg_identity_keep: ['Garder l’identité', 'Keep the identity'],
   reg_identity_how: [
     'L’examen reste celui du patient affiché. Dites comment vous l’avez vérifié.',
     'The exam stays with the patient shown. Describe how you checked.',

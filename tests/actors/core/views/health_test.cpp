@@ -65,6 +65,11 @@ TEST_F(StoredHealth, ARemovedCentreLeavesOnlyItsStrandedHospitals) {
   EXPECT_EQ(found(), "hospital_stranded edouard;");
 }
 
+TEST_F(StoredHealth, NamesAHospitalThatLostAHazard) {
+  night.node(bordeaux, lost_history(timone));
+  EXPECT_EQ(found(), "history_incomplete timone;");
+}
+
 TEST_F(StoredHealth, Level10StoresNone) {
   Night old(three_centres(), Level{10});
   EXPECT_EQ(old.node(lyon, Remember{views::health_key(lyon), {}, "x y"}).code, Errc::bad_value);

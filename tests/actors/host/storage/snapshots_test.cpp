@@ -1,6 +1,7 @@
 // A node never replaces its snapshot by one that it cannot load.
 #include <gtest/gtest.h>
 
+#include "actors/host/storage/chunk_compression.hpp"
 #include "tests/actors/host/stories.hpp"
 
 namespace vigie::actors::test {
@@ -58,6 +59,21 @@ TEST_F(UnreadableSnapshot, IsDiscardedAndReportedUntilItsCauseIsCorrected) {
   EXPECT_GT(c_.at(lyon).snapshot_on_disk(), last_good);
 }
 
+TEST(ChunkCompression, RestoresAChunkAndRejectsATruncatedOrOversizedOne) {
+  const auto compressed = [](std::size_t size) {
+    replica::SnapshotChunk chunk{{}, 0, Payload(std::string(size, 'x'))};
+    compress_chunk(chunk);
+    return chunk;
+  };
+  EXPECT_FALSE(compressed(1).is_compressed);
+  auto whole = compressed(limits::snapshot_chunk_bytes), cut = whole;
+  cut.bytes = Payload(whole.bytes.bytes().substr(0, 20));
+  auto oversized = compressed(limits::snapshot_chunk_bytes + 1);
+  EXPECT_FALSE(expand_chunk(cut) || expand_chunk(oversized));
+  ASSERT_TRUE(expand_chunk(whole));
+  EXPECT_EQ(whole.bytes.bytes(), std::string(limits::snapshot_chunk_bytes, 'x'));
+}
+
 TEST_F(UnreadableSnapshot, OfTheLeaderLeavesTheStoredOneInPlace) {
   const SiteId behind = c_.follower();
   const LogIndex last_good = c_.at(behind).snapshot_on_disk();
@@ -69,6 +85,7 @@ TEST_F(UnreadableSnapshot, OfTheLeaderLeavesTheStoredOneInPlace) {
     for (replica::Message& message : frame.raft) {
       auto* chunk = std::get_if<replica::SnapshotChunk>(&message.body);
       if (!chunk) continue;
+      ASSERT_TRUE(chunk->is_compressed && expand_chunk(*chunk));
       std::string bytes = chunk->bytes.bytes();
       ++bytes[bytes.rfind(seal_length)];
       chunk->bytes = Payload(std::move(bytes));

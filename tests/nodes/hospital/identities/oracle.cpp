@@ -26,7 +26,7 @@ struct Evidence {
 
   void add(const Message& message) {
     numbers.insert({message.patient.number, message.merged});
-    stays.insert(message.patient.stay);
+    stays.insert({message.patient.stay, message.patient.account});
     ins.insert(message.patient.ins);
     if (!is_unknown(message.patient)) traits.insert(traits_of(message.patient));
     for (Texts* texts : {&numbers, &ins, &stays, &traits}) texts->erase("");
@@ -60,7 +60,7 @@ bool are_traits_explained(const Story& story) {
   const Mention &ordered = order.patient, &incoming = fact.patient;
   // Some hospitals give one number to all unknown patients.
   if ((is_unknown(ordered) || is_unknown(incoming)) && fact.reference == Reference::none)
-    return !incoming.stay.empty() && incoming.stay == ordered.stay;
+    return overlap(stated_by(order).stays, stated_by(fact).stays);
   if (incoming.family.empty() || traits_of(incoming) == traits_of(ordered)) return true;
   // ADT does not state the former names and birth date: only an exam that had them ties them.
   return std::ranges::any_of(story.messages, [&](const Message& change) {
@@ -99,8 +99,10 @@ Bounds for_other_exam(const Story& story) {
                  incoming = known_of(story, fact);
   const bool is_numbered_apart = (!ordered.numbers.empty() && !stated.numbers.empty()) ||
                                  (!ordered.ins.empty() && !stated.ins.empty());
+  // A namesake may be a duplicate record, so a hazard is shown whatever the numbers say.
+  const bool counts_names = !is_numbered_apart || !is_imaging(fact.route);
   const bool is_confusable = fact.order == other_order || ordered.shares_identifier(incoming) ||
-                             (!is_numbered_apart && overlap(ordered.traits, incoming.traits));
+                             (counts_names && overlap(ordered.traits, incoming.traits));
   return {absent, is_confusable ? asked : absent};
 }
 

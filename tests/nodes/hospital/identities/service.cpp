@@ -36,8 +36,10 @@ std::string patient_segments(const Message& message) {
   if (!who.ins.empty()) text += who.ins + "^^^ASIP-SANTE-INS-NIR&1.2.250.1.213.1.4.8&ISO^INS";
   if (!who.family.empty())
     text += "||" + who.family + '^' + who.given + "^^^^^L||" + who.born + '|' + who.sex;
+  if (!who.account.empty()) text += std::string(who.family.empty() ? 15 : 10, '|') + who.account;
   if (!message.merged.empty()) text += "\rMRG|" + message.merged + local;
-  if (!who.stay.empty()) text += "\rPV1|1|E" + std::string(17, '|') + who.stay;
+  if (!who.stay.empty() || message.has_bare_visit)
+    text += "\rPV1|1|E" + std::string(17, '|') + who.stay;
   return text + '\r';
 }
 
@@ -79,9 +81,11 @@ Service::Service() {
 /// With the patient's segments. The date is that of room::test::begin.
 std::string Service::header(const Message& message, const std::string& sender,
                             const std::string& type) {
-  return "MSH|^~\\&|" + sender + '|' + facility_of(message.patient) + "|VIGIE|GARDE|20231114" +
-         std::to_string(2100 + message.minute) + "00||" + type + "|M" + std::to_string(++sent_) +
-         "|P|2.5.1\r" + patient_segments(message);
+  const std::string time = "20231114" + std::to_string(2100 + message.minute) + "00";
+  return "MSH|^~\\&|" + sender + '|' + facility_of(message.patient) + "|VIGIE|GARDE|" + time +
+         "||" + type + "|M" + std::to_string(++sent_) + "|P|2.5.1\r" +
+         (message.has_event && type.starts_with("ADT") ? "EVN||" + time + '\r' : "") +
+         patient_segments(message);
 }
 
 void Service::deliver(const Message& message) {

@@ -68,6 +68,7 @@ class Author {
     if (dice_.one_in(history_ == History::chain ? 16 : story_.messages.size() - 1)) add_other();
     story_.progress = dice_.among({Progress::requested, Progress::protocolled});
     if (is_result() && dice_.one_in(2)) story_.progress = Progress::reported;
+    for (Message& message : story_.messages) choose_optional_parts(message);
     std::ranges::stable_sort(story_.messages, {}, &Message::minute);
     return story_;
   }
@@ -78,6 +79,15 @@ class Author {
   }
   Route order_route() {
     return dice_.among({Route::hl7_order, Route::hl7_order, Route::client_order, Route::call});
+  }
+
+  void choose_optional_parts(Message& message) {
+    message.has_event = dice_.one_in(2);
+    message.has_bare_visit = dice_.one_in(2);
+    if (dice_.one_in(3)) message.patient.account.clear();
+    // as_sent() has done this for the other routes.
+    if (!is_order(message.route) && !is_fact(message.route) && dice_.one_in(2))
+      message.patient.stay.clear();
   }
 
   std::vector<Mention> former_records() {
@@ -129,7 +139,7 @@ class Author {
     const bool is_named = patient.family != "INCONNU";
     const bool is_call = route == Route::call || route == Route::allergy_by_call;
     if (is_call || route == Route::client_order || route == Route::allergy_by_client) {
-      patient.ins = patient.stay = "";
+      patient.ins = patient.stay = patient.account = "";
       if (is_named && dice_.one_in(is_call ? 2 : 4)) patient.number.clear();
       return dice_.one_in(2) ? as_in_dicom(patient) : patient;
     }
@@ -169,6 +179,7 @@ class Author {
     other.number = numbers.number;
     other.ins = numbers.ins;
     other.stay = numbers.stay;
+    other.account = numbers.account;
     const std::size_t kind = dice_.below(4);
     if (kind == 0) {
       story_.title += ", and a twin";
@@ -246,13 +257,15 @@ Mention generate_patient(std::uint64_t seed, int index) {
           is_woman ? dice.among({"Hélène", "Anne-Laure"}) : dice.among({"Joël", "Jean-Rémi"}),
           dice.among({"19620304", "19471121", "19750101"}),
           is_woman ? "F" : "M",
-          "V" + std::to_string(500 + index)};
+          "V" + std::to_string(500 + index),
+          false,
+          "S" + std::to_string(900 + index)};
 }
 
 Mention as_in_dicom(Mention patient) {
   patient.family = ascii_capitals(patient.family);
   patient.given = ascii_capitals(patient.given);
-  patient.ins = patient.stay = "";
+  patient.ins = patient.stay = patient.account = "";
   return patient;
 }
 
@@ -288,6 +301,7 @@ std::string describe(const Message& message) {
   add(" number=", patient.number);
   add(" ins=", patient.ins);
   add(" stay=", patient.stay);
+  add(" account=", patient.account);
   add(" retires=", message.merged);
   return text + (patient.is_elsewhere ? " (other hospital)" : "");
 }

@@ -12,6 +12,7 @@ namespace vigie::identities {
 struct Mention {
   std::string number, ins, family, given, born, sex, stay;
   bool is_elsewhere = false;  ///< at the second hospital
+  std::string account = {};   ///< PID-18; `stay` is PV1-19
 };
 
 enum class Route : std::uint8_t {
@@ -53,8 +54,10 @@ struct Message {
   Mention patient;
   int order = 0;  ///< that it creates or refers to; all the exam's numbers derive from this
   Reference reference = Reference::none;
-  int minute = 0;           ///< when it was written; less than 60
-  std::string merged = {};  ///< the number that a merge retires
+  int minute = 0;               ///< when it was written; less than 60
+  std::string merged = {};      ///< the number that a merge retires
+  bool has_event = false;       ///< EVN, in an ADT message
+  bool has_bare_visit = false;  ///< a PV1 even without a stay
 };
 
 enum class Progress : std::uint8_t { requested, protocolled, reported };

@@ -340,7 +340,8 @@ TEST(Memory, AnOrderWithoutANumberInheritsOnlyHazardsByNameAndBirthDate) {
   }
   h.order(pid("7007", "Léa") + orc("NW", "B"));
   h.order(pid("", "Léa", "ROUX") + orc("NW", "C"));
-  EXPECT_EQ(hazards_on(h, "B") + hazards_on(h, "C"), "");
+  EXPECT_EQ(hazards_on(h, "B") + '|' + hazards_on(h, "C"), "allergy|");
+  EXPECT_EQ(shown(exam_numbered(h, "B"), "creatinine"), "");
 }
 
 TEST(Memory, HazardsCrossByNameInBothDirectionsAndInAnyOrder) {
@@ -474,6 +475,52 @@ TEST(Memory, AdmissionsDoNotEvictTheAliasesOfAPatientWithAHazard) {
   h.order(lea_under(national_number) + orc("NW", "A"));
   EXPECT_EQ(hazards_on(h, "A"), "allergy");
   EXPECT_EQ(shown(exam_numbered(h, "A"), "identity"), "");
+}
+
+TEST(Memory, ANormalResultIsSpareUntilItsPatientHasAHazard) {
+  Hospital h;
+  const auto pools = [&] {
+    std::set<room::MemoPool> all;
+    for (const auto& [key, slot] : h.night.room.state().memos().slots())
+      all.insert(room::pool_of(slot.record));
+    return all;
+  };
+  const std::string both = lea_under("1001^^^TIMONE^PI~" + national_number);
+  h.send("ADT^A08", both + creatinine_of("71"));
+  EXPECT_EQ(pools(), std::set{room::MemoPool::spare});
+  h.send("ADT^A60", lea + iodine_shock);
+  h.send("ADT^A08", both + creatinine_of("72"));
+  EXPECT_EQ(pools(), std::set{room::MemoPool::history});
+}
+
+TEST(Memory, AnAliasLastsAsLongAsTheLastHazardOfItsDay) {
+  Hospital h;
+  const std::string both = lea_under("1001^^^TIMONE^PI~" + national_number);
+  h.at("0100").send("ADT^A08", both + creatinine_of("412"));
+  h.night.wait(20_h);
+  h.at("2100").send("ADT^A08", both + iodine_shock);
+  h.night.wait(24_h * 7 - 1_min);
+  h.order(lea_under(national_number) + orc("NW", "A"));
+  EXPECT_EQ(hazards_on(h, "A"), "allergy renal");
+}
+
+TEST(Memory, UnderASharedNumberOnlyHazardsDisplaceAHazardAndOrdersThenSaySo) {
+  for (const bool are_hazards : {false, true}) {
+    Hospital h;
+    const std::string unknown = pid("0", "X", "INCONNU");
+    h.send("ADT^A04", unknown + in_stay("V") + iodine_shock);
+    for (std::size_t i = 0; i < limits::memo_payloads_count; ++i)
+      h.send("ADT^A04",
+             unknown + in_stay(std::to_string(i)) + creatinine_of(are_hazards ? "412" : "71"));
+    h.order(unknown + in_stay("V") + orc("NW", "A"));
+    h.from_client(typed_order("B"));
+    EXPECT_EQ(hazards_on(h, "A"), are_hazards ? "" : "allergy");
+    EXPECT_TRUE(hl7::hazards_of(hl7::unsealed(exam_numbered(h, "B").request.sealed)).empty());
+    for (const Exam& exam : h.exams()) {
+      EXPECT_EQ(shows(exam, "incomplete", "antécédents incomplets"), are_hazards);
+      EXPECT_TRUE(exam.tasks.empty());
+    }
+  }
 }
 
 TEST(Memory, TheHazardsOfAMovedExamKeepTheirCaveatAfterItHasClosed) {

@@ -53,7 +53,7 @@ TEST(SamePatient, AnOrderWithOnlyAnInsIsFoundByIt) {
     }
   }
   EXPECT_EQ(hl7::unsealed(h.exams()[0].request.sealed).identity.ipp, "63");
-  EXPECT_EQ(stored(h.send("ADT^A60", person_under("1" + odile_ins, odile_who) + "AL1|1||^iode\r")),
+  EXPECT_EQ(stored(h.send("ADT^A60", person_under("1" + odile_ins, remi_who) + "AL1|1||^iode\r")),
             hl7::Stored::nothing);
   h.send("ADT^A08", person_under(odile_ins, remi_who) + "AL1|1||^iode\r");
   EXPECT_EQ(Hospital::patient_of(h.exams()[0]), "Odile");

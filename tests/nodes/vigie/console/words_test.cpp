@@ -73,6 +73,7 @@ TEST_F(ActionCommands, TheTableFixesSomeMembersAndTheLineGivesTheOthers) {
       {"transmis N M. Roux", RecordCall{exam, "M. Roux", before_first_instruction}},
       {"desepingler N erreur", Pin{exam, false, "erreur"}},
       {"garder N urgent", HandOver{{exam, {}}, true, "urgent"}},
+      {"identifier N bracelet", CloseTask{exam, TaskKind::identity, "bracelet", 0, true}},
       {"autre-patient N", CloseTask{exam, TaskKind::identity, "un autre patient"}},
       {"urgence N p0 choc", SetUrgency{{exam, {}}, Urgency::p0, "choc"}},
       {"recours N @101 neuro AVC ?",

@@ -122,7 +122,8 @@ TEST(Sayings, WhatIsToBeDecidedIsNotCalledDone) {
       task_text(sample_task(TaskKind::hand_over), "A"),
       "garde finie à l'hôpital, examen non lu (chef de garde ; garder A MOTIF ou donner A A_QUI)");
   EXPECT_EQ(task_decided_by("identity", "A"),
-            "voir A, puis fait A identite MOTIF (deux examens sous un numéro : meme-patient A "
+            "voir A, puis identifier A MOTIF (prend l'identité donnée par l'hôpital) ou fait A "
+            "identite MOTIF (garde la sienne ; deux examens sous un numéro : meme-patient A "
             "L_AUTRE ou autre-patient A)");
   EXPECT_EQ(task_decided_by("call_reader", "A"), "");
 }

@@ -1,4 +1,4 @@
-// T46: memos are replicated state, bounded, and erased or expired.
+// T46, T65: memos are replicated state, bounded, and erased or expired.
 #include "actors/core/room/state/memos.hpp"
 
 #include "tests/actors/core/room/privacy_night.hpp"
@@ -33,7 +33,47 @@ TEST_F(Memos, ExpireAfterTheirLastWriteAlsoThroughASnapshot) {
   EXPECT_TRUE(holds(memo_number(2)));
 }
 
-TEST_F(Memos, AFloodEvictsOnlyTheOldestOfItsHospitalAndKind) {
+TEST_F(Memos, SpareOnesDisplaceOnlyEachOther) {
+  night.is_checked = false;
+  put(memo_number(0));
+  const std::size_t count = budget_of(MemoPool::spare).hospital_bytes / limits::sealed_bytes;
+  for (std::size_t i = 1; i <= count; ++i)
+    night.node(lyon,
+               Remember{memo_number(i), {std::string(limits::sealed_bytes, 'x')}, spare_memo_text});
+  EXPECT_TRUE(holds(memo_number(0)) && holds(memo_number(count)));
+  EXPECT_FALSE(holds(memo_number(1)) || holds(lost_history_key(timone)));
+}
+
+TEST_F(Memos, ALostHazardIsRecordedUntilItWouldHaveExpired) {
+  night.is_checked = false;
+  const std::string half(budget_of(MemoPool::history).hospital_bytes / 2, 'x');
+  put(memo_number(1), half);
+  night.wait(24_h);
+  put(memo_number(2), half);
+  EXPECT_FALSE(holds(memo_number(1)));
+  night.node(lyon, Remember{memo_number(2)});
+  night.room = through_snapshot(night.room).value();
+  night.wait(24_h * 6 - 1_ms);
+  EXPECT_TRUE(holds(lost_history_key(timone)));
+  night.wait(1_ms);
+  EXPECT_FALSE(holds(lost_history_key(timone)));
+}
+
+TEST(MemoIndex, BeyondAPoolsTotalItsLargestHospitalLosesItsOldest) {
+  MemoIndex index;
+  index.add({.key = memo_number(0, {7})});
+  index.add({.key = memo_number(2, {7}), .text = spare_memo_text, .at = {1}});
+  Memo memo{memo_number(1, {1}),
+            {std::string(budget_of(MemoPool::spare).hospital_bytes / 2, 'x')},
+            spare_memo_text};
+  for (; !index.excess(MemoPool::spare, memo.key); ++memo.key.hospital.value) index.add(memo);
+  EXPECT_EQ(index.excess(MemoPool::spare, memo.key), memo_number(1, {7}));
+  EXPECT_FALSE(index.excess(MemoPool::history, memo.key));
+}
+
+TEST_F(Memos, AtLevelElevenAFloodEvictsOnlyTheOldestOfItsHospitalAndKind) {
+  night.room = std::move(Night(with_privacy(), Level{11}).room);
+  EXPECT_EQ(night.node(lyon, lost_history(timone)).code, Errc::bad_value);
   night.is_checked = false;
   const MemoKey elsewhere = memo_number(0, {99}), merge = memo_number(0, timone, MemoKind::merge);
   put(elsewhere);

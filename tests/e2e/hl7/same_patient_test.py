@@ -1,0 +1,39 @@
+"""A regulator confirms a merge that named another visit, on the screen and at the console."""
+import pytest
+
+from hospitals import messages
+from support.staff import REGULATOR
+
+pytestmark = pytest.mark.represented_by("e2e/memory")
+
+
+def merged_in_another_visit(ris, number, name):
+    def visit(prefix):
+        return messages.segment("PV1", {1: "1", 2: "E", 19: prefix + number})
+
+    order = messages.order(number, pid={5: "INCONNU^X"})
+    exam = ris.send(order.replace("PV1|1|E", visit("V")))
+    known = messages.patient("K" + number, {5: name + "^Camille"})
+    ris.send(messages.message("ADT^A40", known, f"MRG|P{number}^^^CHGAP^PI", visit("W")))
+    ris.send(messages.message("ADT^A08", known, visit("W"), "AL1|1|DA|^Iode|SV"))
+    return exam
+
+
+def test_same_patient_gives_the_exam_its_name_and_allergy(federation, board, ris, staff, browser):
+    typed = merged_in_another_visit(ris, "1", "ESSAI")
+    assert staff.exam(typed)["order"]["hazards"] == []
+    federation.vigie("regulate", "--say", f"identifier {typed} bracelet", config=federation.person(REGULATOR))
+
+    clicked = merged_in_another_visit(ris, "2", "EXEMPLE")
+    browser.open(board.link(REGULATOR))
+    browser.press("Même patient")
+    browser.type("Vérifié comment", "bracelet")
+    dialog = "document.querySelector('dialog[open]')"
+    browser.wait("the proposed name", lambda: "EXEMPLE" in browser.run(f"return {dialog}.innerText"))
+    browser.find("Même patient", "dialog[open] button").click()
+    browser.wait("the task's end", lambda: "identity" not in staff.tasks(clicked))
+
+    for exam, name in (typed, "ESSAI"), (clicked, "EXEMPLE"):
+        shown = staff.exam(exam)
+        assert shown["sealed"]["patient"]["birth_name"] == name
+        assert [one["kind"] for one in shown["order"]["hazards"]] == ["allergy"]
