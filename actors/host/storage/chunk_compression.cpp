@@ -10,7 +10,7 @@
 namespace vigie::actors {
 
 void compress_chunk(replica::SnapshotChunk& chunk) {
-  constexpr int effort = 3;  // a few milliseconds a chunk, on the room's thread
+  constexpr int effort = 5;  // a few milliseconds a chunk, on the room's thread
   const std::string& plain = chunk.bytes.bytes();
   std::string packed(plain.size(), '\0');
   uLongf size = packed.size();

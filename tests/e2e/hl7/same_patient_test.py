@@ -1,8 +1,11 @@
 """A regulator confirms a merge that named another visit, on the screen and at the console."""
+from pathlib import Path
+
 import pytest
 
 from hospitals import messages
 from support.staff import REGULATOR
+from support.terminal import Screen
 
 pytestmark = pytest.mark.represented_by("e2e/memory")
 
@@ -22,7 +25,13 @@ def merged_in_another_visit(ris, number, name):
 def test_same_patient_gives_the_exam_its_name_and_allergy(federation, board, ris, staff, browser):
     typed = merged_in_another_visit(ris, "1", "ESSAI")
     assert staff.exam(typed)["order"]["hazards"] == []
-    federation.vigie("regulate", "--say", f"identifier {typed} bracelet", config=federation.person(REGULATOR))
+    console = Screen(federation, "regulate", person=Path(federation.person(REGULATOR)).stem)
+    try:
+        console.sees("session ouverte")
+        console.type(f"identifier {typed} bracelet\r")
+        console.sees("tâche faite")
+    finally:
+        console.end()
 
     clicked = merged_in_another_visit(ris, "2", "EXEMPLE")
     browser.open(board.link(REGULATOR))
@@ -35,5 +44,5 @@ def test_same_patient_gives_the_exam_its_name_and_allergy(federation, board, ris
 
     for exam, name in (typed, "ESSAI"), (clicked, "EXEMPLE"):
         shown = staff.exam(exam)
-        assert shown["sealed"]["patient"]["birth_name"] == name
+        assert shown["sealed"]["patient"]["usual_name"] == name
         assert [one["kind"] for one in shown["order"]["hazards"]] == ["allergy"]

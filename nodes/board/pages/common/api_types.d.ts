@@ -186,7 +186,7 @@ export type ReadBack = {
   /** It differs from the text as typed. */
   altered: boolean;
   /** What the author should confirm. Ignore `critical_lost` if the correction stays critical. */
-  warnings: Array<"opposite_side" | "sides_differ" | "normal_conclusion" | "empty_conclusion" | "unfilled_field" | "unread_message" | "critical_lost" | "cancel_asked">;
+  warnings: Array<"opposite_side" | "sides_differ" | "normal_conclusion" | "empty_conclusion" | "unfilled_field" | "unread_message" | "critical_lost" | "in_progress" | "cancel_asked">;
   /** Each warning in words. */
   questions?: { [key: string]: string };
   /** The critical finding of the report that a correction replaces. */
@@ -788,6 +788,8 @@ export type ExamCard = {
   revision?: number;
   /** As in an exam. */
   unacked?: Array<string>;
+  /** The hospital has reported the start of the scan but not its end, so images may be missing. In JSON, this is the flag `in_progress`. */
+  in_progress?: boolean;
   /** For a regulator: `alarm` if the request is P0 or was asked as such. */
   alert?: Alert;
   /** As in an exam. */
@@ -915,6 +917,10 @@ export type Assessment = {
   changes_filing?: boolean;
   /** From level 11 on: the order has clinical text that it did not have, whatever it says. */
   has_new_text?: boolean;
+  /** From level 12 on, what is new or worse: 1 allergy, 2 kidneys, 4 implant, 8 pregnancy, 16 a known precaution, 32 any other danger, 64 a critical value of another analyte. With 0, a stop applies to every protocol. */
+  new_hazards?: number;
+  /** Likewise, what the order no longer has. */
+  lifted_hazards?: number;
 };
 
 /** How much a change of an order matters. */
@@ -1614,8 +1620,10 @@ export type CloseTask = {
   task?: TaskKind;
   /** How it was done. */
   reason: string;
-  /** As in Accept, for reviewChange and ackChange. */
+  /** As in Accept, for reviewChange, ackChange and `samePatient`. */
   revision?: number;
+  /** For the task `identity`, from level 12 on: the exam takes the identity that its warning names. Otherwise it keeps its patient. */
+  same_patient?: boolean;
 };
 
 /** Something that a person must do about an exam. */
@@ -1800,7 +1808,7 @@ export type MemoKey = {
   subject?: Bits128;
 };
 
-export type MemoKind = "" | "patient" | "alias" | "merge" | "cancellation" | "phoned_exam" | "refused_order" | "closed_exam" | "unlinked_studies" | "health";
+export type MemoKind = "" | "patient" | "alias" | "merge" | "cancellation" | "phoned_exam" | "refused_order" | "closed_exam" | "unlinked_studies" | "health" | "lost_history";
 
 /** From level 9 on, by a board: stores a person's account. The answer's index is its new revision. */
 export type StoreAccount = {
@@ -2805,7 +2813,7 @@ export type Action = {
 };
 
 /** A command, or one use of a command that has several. */
-export type ActionName = "accept" | "accept_offer" | "ack_change" | "ack_critical" | "ack_protocol" | "acquisition_complete" | "acquisition_partial" | "acquisition_started" | "adopt_late" | "ask_cancel" | "ask_info" | "ask_read" | "bypass" | "cancel" | "claim" | "close_task" | "decline_offer" | "direct" | "give" | "grant_cancel" | "hold" | "images_progress" | "join_exams" | "keep" | "keep_late" | "link_order" | "link_study" | "other_patient" | "pin" | "post_message" | "preliminary" | "provide_info" | "read_here" | "read_messages" | "record_dose" | "refuse" | "refuse_cancel" | "release" | "release_claim" | "reopen" | "resend_report" | "resume" | "revise_protocol" | "revise_report" | "set_urgency" | "sign" | "suspend" | "take_over" | "tell_result" | "unlink_study" | "unpin" | "want_images" | "ack_instructions" | "defer_wait" | "record_call";
+export type ActionName = "accept" | "accept_offer" | "ack_change" | "ack_critical" | "ack_protocol" | "acquisition_complete" | "acquisition_partial" | "acquisition_started" | "adopt_late" | "ask_cancel" | "ask_info" | "ask_read" | "bypass" | "cancel" | "claim" | "close_task" | "decline_offer" | "direct" | "give" | "grant_cancel" | "hold" | "images_progress" | "join_exams" | "keep" | "keep_late" | "link_order" | "link_study" | "other_patient" | "pin" | "post_message" | "preliminary" | "provide_info" | "read_here" | "read_messages" | "record_dose" | "refuse" | "refuse_cancel" | "release" | "release_claim" | "reopen" | "resend_report" | "resume" | "revise_protocol" | "revise_report" | "set_urgency" | "sign" | "suspend" | "take_over" | "tell_result" | "unlink_study" | "unpin" | "want_images" | "ack_instructions" | "defer_wait" | "record_call" | "same_patient";
 
 /** A value that the user supplies. */
 export type ActionField = {

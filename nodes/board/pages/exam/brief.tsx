@@ -119,6 +119,7 @@ function ChangeToReview({exam}: {exam: Exam}) {
   return (
     <>
       {!exam.tasks.some((one) => one.only_new_text) && <ChangedValues exam={exam} />}
+      <IdentityWarnings exam={exam} />
       <NewTexts exam={exam} />
       {protocol && <p>{tr('order_line', tr('field_protocol'), protocol)}</p>}
     </>
