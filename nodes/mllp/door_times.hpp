@@ -16,6 +16,7 @@ struct DoorTimes {
   Millis address_max = 5_s;         ///< to connect, before a host's next address is tried
   Millis application_max = 5_s;     ///< for its application's, once it has committed
   Millis slow_after = 2_s;          ///< without an answer; then the next report follows
+  Millis idle_max = 5_s;            ///< then the node hangs up on a hospital's listener
   Millis backoff_min = 1_s;         ///< between two tries to send
   Millis backoff_first_max = 10_s;  ///< in the first minute of trouble; to connect, always
   Millis backoff_max = 5_min;       ///< of a report that is not taken

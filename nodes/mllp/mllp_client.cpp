@@ -24,10 +24,11 @@ namespace {
 constexpr std::size_t answer_bytes_max = 1024 * 1024;
 constexpr Millis clearance_age_max = 10_s;  // if older, the process may have been frozen
 constexpr Millis progress_period = 5_s;
+constexpr std::size_t half_closed_max = 4;  // some listeners never close
 
 delivery::DeliveryTimeouts patience_of(const DoorTimes& times) {
-  return {times.ack_max,           times.application_max, times.slow_after,   times.backoff_min,
-          times.backoff_first_max, times.backoff_max,     times.trouble_first};
+  return {times.ack_max,           times.application_max, times.slow_after,    times.backoff_min,
+          times.backoff_first_max, times.backoff_max,     times.trouble_first, times.idle_max};
 }
 
 }  // namespace
@@ -108,8 +109,9 @@ void MllpClient::note(LinkFault fault) {
   if (links_) links_->note_outbound(feed_.settings.name, {fault, certificate_ends_});
 }
 
-void MllpClient::carry_out(const delivery::HangUp&) {
+void MllpClient::carry_out(const delivery::HangUp& step) {
   if (!open_) note(LinkFault::unreachable);
+  if (step.is_idle && open_ && stream_->is_drained()) half_close();
   close();
 }
 
@@ -222,14 +224,21 @@ void MllpClient::ready() {
   tell([this](delivery::Steps& out) { queue_.opened(hospital::steady_now(), out); });
 }
 
-void MllpClient::answered(const std::string& frame) {
+hl7::AckReading MllpClient::read_ack(const std::string& frame) const {
   const hl7::Feed unknown;
   const hl7::Feed& feed = feed_.feed ? *feed_.feed : unknown;
   hl7::AckReading ack;  // if unreadable, it counts as the answer to another message
   (void)telemetry::completes("hl7_reading", [&] { ack = hl7::parse_ack(frame, {}, feed); });
-  if (ack.is_rejection() && !has(ack.control_id) && delivery::exam_in_message_id(ack.control_id)) {
-    return rejected_(ack);
-  }
+  return ack;
+}
+
+bool MllpClient::is_late_rejection(const hl7::AckReading& ack) const {
+  return ack.is_rejection() && !has(ack.control_id) && delivery::exam_in_message_id(ack.control_id);
+}
+
+void MllpClient::answered(const std::string& frame) {
+  const hl7::AckReading ack = read_ack(frame);
+  if (is_late_rejection(ack)) return rejected_(ack);
   if (ack.is_rejection() && has(ack.control_id)) messages_.at(ack.control_id).is_unanswered = false;
   tell([&](delivery::Steps& out) { queue_.answered(ack, hospital::steady_now(), out); });
 }
@@ -248,6 +257,17 @@ void MllpClient::close_socket() {
   loop_.cancel(std::exchange(address_timer_, 0));
   loop_.unwatch(std::exchange(watch_, 0));
   if (connecting_fd_ >= 0) ::close(std::exchange(connecting_fd_, -1));
+}
+
+void MllpClient::half_close() {
+  close_socket();
+  open_ = false;
+  half_closed_.remove_if(std::mem_fn(&HalfClosed::has_ended));
+  if (half_closed_.size() == half_closed_max) half_closed_.pop_front();
+  const auto on_frame = [this](const std::string& frame) {
+    if (const hl7::AckReading ack = read_ack(frame); is_late_rejection(ack)) rejected_(ack);
+  };
+  half_closed_.emplace_back(loop_, std::move(stream_), std::move(reader_), on_frame);
 }
 
 void MllpClient::close() {

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <list>
 #include <map>
 #include <memory>
 #include <string>
@@ -18,6 +19,7 @@
 #include "messages/types/node/report_sender.hpp"
 #include "nodes/hospital/link_monitor.hpp"
 #include "nodes/mllp/door_times.hpp"
+#include "nodes/mllp/half_closed.hpp"
 #include "nodes/mllp/loop.hpp"
 #include "nodes/mllp/name_resolver.hpp"
 #include "nodes/mllp/stream.hpp"
@@ -64,7 +66,7 @@ class MllpClient {
   /// Tells the core something, and does what it says.
   void tell(const std::function<void(delivery::Steps&)>& what);
   void carry_out(const delivery::Connect&) { connect(); }
-  void carry_out(const delivery::HangUp&);
+  void carry_out(const delivery::HangUp& step);
   void carry_out(const delivery::Transmit& step);
   void carry_out(const delivery::Settle& step);
   void carry_out(const delivery::SetAside& step);
@@ -80,9 +82,12 @@ class MllpClient {
   void close_socket();
   void connected();
   void ready();
+  hl7::AckReading read_ack(const std::string& frame) const;
+  bool is_late_rejection(const hl7::AckReading& ack) const;
   void answered(const std::string& frame);
   void lost(std::string why);
   std::string why_lost() const;
+  void half_close();
   void close();
 
   Loop& loop_;
@@ -105,6 +110,7 @@ class MllpClient {
   bool open_ = false;  ///< the core knows of it
   hl7::MllpReader reader_;
   WatchId watch_ = 0;
+  std::list<HalfClosed> half_closed_;  ///< the oldest first
 };
 
 }  // namespace vigie::door

@@ -219,9 +219,21 @@ bool Stream::is_stalled() const {
   return ::getsockopt(fd_, IPPROTO_TCP, TCP_INFO, &info, &size) == 0 && info.tcpi_retransmits >= 5;
 }
 
-void Stream::abandon() {
+bool Stream::is_drained() const {
   int unacknowledged = 0;
-  if (::ioctl(fd_, SIOCOUTQ, &unacknowledged) == 0 && unacknowledged > 0) reset_on_close(fd_, true);
+  return ::ioctl(fd_, SIOCOUTQ, &unacknowledged) != 0 || unacknowledged == 0;
+}
+
+void Stream::end_output() {
+  if (ssl_ != nullptr) {
+    SSL_shutdown(ssl_);
+    ERR_clear_error();
+  }
+  ::shutdown(fd_, SHUT_WR);
+}
+
+void Stream::abandon() {
+  if (!is_drained()) reset_on_close(fd_, true);
 }
 
 bool Stream::read(std::string& into, std::size_t bytes_max) {

@@ -69,6 +69,10 @@ class Stream {
   bool is_stalled() const;
   /// Makes closing discard what the peer has not received, so that it cannot arrive late.
   void abandon();
+  /// True if the peer's TCP has acknowledged all that was written.
+  bool is_drained() const;
+  /// The peer reads the end of the stream, and can still write.
+  void end_output();
   /// Appends what has arrived to `into`, at most about `bytes_max`.
   /// @return false: the other side has closed, or the connection failed: close it.
   bool read(std::string& into, std::size_t bytes_max = bytes_per_call);

@@ -51,11 +51,21 @@ class Balancer:
             host, ready_port = nodes.toml(site, "site.toml")["ready_listen"].split(":")
             variables[key] = (f"{host}:{nodes.port(site, feed)} port {ready_port} "
                               f"verifyhost {site}.test {server_options}").strip()
-        nodes.run(self.name, ["env", *(f"{key}={value}" for key, value in variables.items()),
-                              "/usr/sbin/haproxy", "-db", "-f", str(SAMPLE)])
-        case.addCleanup(lambda: kill(nodes.running.pop(self.name)))
+        self.command = ["env", *(f"{key}={value}" for key, value in variables.items()),
+                        "/usr/sbin/haproxy", "-db", "-f", str(SAMPLE)]
+        self.run(self.name)
         listening = f"0100007F:{self.port:04X} 00000000:0000 0A"
         self.wait("HAProxy", lambda: listening in Path("/proc/self/net/tcp").read_text(), 0.02)
+
+    def run(self, name: str, *options: str) -> None:
+        self.nodes.run(name, [*self.command, *options])
+        self.case.addCleanup(lambda: kill(self.nodes.running.pop(name)))
+
+    def reload(self) -> None:
+        """A new process takes the port, and the old one keeps the sender's connection."""
+        old, self.name = self.name, self.name + "-reloaded"
+        self.run(self.name, "-sf", str(self.nodes.running[old].pid))
+        self.wait("the reload", lambda: "Proxy in_service stopped" in self.nodes.log(old))
 
     def wait(self, what: str, check: Callable[[], Any], every: float = 0.2) -> Any:
         """A failure has each process's exit code and last log lines, because the folder is not kept."""

@@ -92,6 +92,13 @@ BootTime DeliveryQueue::room_from() const {
   return std::max(last_answer_at_, sent_at_) + timeouts_.slow_after;
 }
 
+/// A report that waits for its retry, or for a quorum, does not keep the connection.
+BootTime DeliveryQueue::idle_due() const {
+  const auto is_waiting = [](const Report& r) { return r.stage == Stage::waiting; };
+  const bool is_idle = line_ == Line::open && std::ranges::all_of(reports_, is_waiting);
+  return is_idle ? used_at_ + timeouts_.idle_max : never;
+}
+
 /// Another centre may have sent a newer version meanwhile, which a retry would overwrite.
 void DeliveryQueue::drop_withdrawn(Steps& out) {
   std::erase_if(reports_, [&](const Report& report) {
@@ -151,7 +158,7 @@ void DeliveryQueue::drop_before(const std::string& id, Steps& out) {
 
 void DeliveryQueue::opened(BootTime now, Steps& out) {
   line_ = Line::open;
-  last_answer_at_ = now;
+  last_answer_at_ = used_at_ = now;
   unreachable_ = {};
   go_on(now, out);
 }
@@ -163,7 +170,7 @@ void DeliveryQueue::answered(const hl7::AckReading& ack, BootTime now, Steps& ou
     if (on_its_way != reports_.end()) hang_up("the reply is not an HL7 acknowledgement", now, out);
   } else if (const Place named = one_each_ ? on_its_way : find(ack.control_id);
              named != reports_.end()) {
-    last_answer_at_ = now;
+    last_answer_at_ = used_at_ = now;
     take_answer(named, ack, now, out);
   } else if (std::erase(settled_, ack.control_id) == 0 && on_its_way != reports_.end()) {
     misnamed(now, out);
@@ -238,6 +245,9 @@ void DeliveryQueue::passed(BootTime now, Steps& out) {
   }
   if (line_ == Line::open) give_up_waiting(now, out);
   go_on(now, out);
+  if (now < idle_due()) return;
+  end_line({}, now, out);
+  out.emplace_back(HangUp{.is_idle = true});
 }
 
 void DeliveryQueue::give_up_waiting(BootTime now, Steps& out) {
@@ -245,6 +255,7 @@ void DeliveryQueue::give_up_waiting(BootTime now, Steps& out) {
   for (Place report = reports_.begin(); report != reports_.end();) {
     report = std::find_if(report, reports_.end(), is_over);
     if (report == reports_.end()) return;
+    used_at_ = now;
     if (report->stage == Stage::committed) {
       settle(report, SendOutcome::delivered, "CA", "CA", out);
       if (one_each_) return hang_up({}, now, out);
@@ -259,7 +270,7 @@ void DeliveryQueue::give_up_waiting(BootTime now, Steps& out) {
 
 std::optional<BootTime> DeliveryQueue::next_due() const {
   if (line_ == Line::opening) return opening_due_;
-  BootTime first = never;
+  BootTime first = idle_due();
   for (const Report& report : reports_) {
     if (report.stage != Stage::waiting) first = std::min(first, report.due);
   }

@@ -9,6 +9,9 @@
 // hospital does not echo the id, each report gets its own connection. A rejected report is retried
 // without limit, and delays no other exam. From level 11 on the room passes on one message of an
 // exam at a time; otherwise a later one waits here until the earlier has failed repeatedly.
+//
+// An idle connection is ended. Some listeners serve one connection at a time: another centre's
+// messages would wait in their backlog, time out, and be read after their own corrections.
 #pragma once
 
 #include <cstddef>
@@ -35,6 +38,7 @@ struct DeliveryTimeouts {
   Millis backoff_first_max;  ///< in the first while of trouble; to connect, always
   Millis backoff_max;        ///< later, of a report that is not taken
   Millis trouble_first;      ///< how long that while is
+  Millis idle_max;           ///< an idle connection stays open so long, for a late rejection
 };
 
 /// Failed tries before the sender reports a fault, so that a briefly locked record opens no task.
@@ -44,7 +48,9 @@ inline constexpr int tries_before_fault = 3;
 inline constexpr std::ptrdiff_t on_its_way_max = 32;
 
 struct Connect {};
-struct HangUp {};
+struct HangUp {
+  bool is_idle = false;  ///< nothing has failed, and a late rejection is still worth reading
+};
 /// Only on an open connection.
 struct Transmit {
   std::string id;
@@ -118,6 +124,7 @@ class DeliveryQueue {
   void go_on(BootTime now, Steps& out);
   std::vector<const Report*> sendable() const;
   BootTime room_from() const;
+  BootTime idle_due() const;
   void take_answer(Place report, const hl7::AckReading& ack, BootTime now, Steps& out);
   void take_rejection(Place report, const hl7::AckReading& ack, BootTime now, Steps& out);
   void drop_before(const std::string& id, Steps& out);
@@ -134,8 +141,9 @@ class DeliveryQueue {
   std::deque<Report> reports_;  ///< as they came
   Line line_ = Line::closed;
   BootTime opening_due_;
-  BootTime last_answer_at_;          ///< the last answer on this connection, or its beginning
-  BootTime sent_at_;                 ///< the last report on it
+  BootTime last_answer_at_;  ///< the last answer on this connection, or its beginning
+  BootTime sent_at_;         ///< the last report on it
+  BootTime used_at_;         ///< when it opened, or a report last stopped waiting for its answer
   std::deque<std::string> settled_;  ///< on this connection: each may be answered again
   bool one_each_ = false;  ///< its answers do not name their message: a connection for each report
   Trouble unreachable_;

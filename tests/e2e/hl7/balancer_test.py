@@ -126,9 +126,12 @@ class Failover(Centres):
 
         nodes.vigie("local", "confirm", "--centre", "marseille", config=nodes.person(401))
         balancer.wait_until("last_resort/first", "UP")
-        balancer = self.balancer()
-        balancer.wait_until("in_service/first", "DOWN")
-        self.assert_taken(balancer, "LYS")
+        balancer, reloaded = self.balancer(), self.balancer()
+        for one in (balancer, reloaded):
+            one.wait_until("in_service/first", "DOWN")
+            self.assert_taken(one, "LYS")
+        reloaded.reload()
 
         nodes.running["lyon"].send_signal(signal.SIGSTOP)  # like a dead machine, it closes no connection
         self.assert_taken(balancer, ".*ack=LOCAL", "the last centre in service froze")
+        self.assert_taken(reloaded, ".*ack=LOCAL")

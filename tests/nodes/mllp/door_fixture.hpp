@@ -435,6 +435,12 @@ inline std::shared_ptr<const Directory> directory_in(const std::string& zone) {
 
 inline NameResolver::Addresses no_names(const std::string&) { return {}; }
 
+/// These tests' hospitals expect one connection, however slow the machine is.
+inline DoorTimes without_hanging_up(DoorTimes times) {
+  times.idle_max = 1_h;
+  return times;
+}
+
 /// A started door with its surroundings.
 struct Bench {
   explicit Bench(std::vector<settings::FeedSettings> feeds = {alpes()}, DoorTimes times = {},
@@ -446,7 +452,7 @@ struct Bench {
               "essai",
               FederationMode::production,
               feeds,
-              times,
+              without_hanging_up(times),
               {},
               std::move(names),
               &no_audit(),

@@ -19,7 +19,8 @@ class Filing(Guard):
     def answer_with(self, frames):
         """@param frames Gives the list of the hospital's answers to a message."""
         def answer(data):
-            connection = self.results_connection = self.hospital.serving.connection
+            connection = self.hospital.serving.connection
+            self.results_connection = self.enterContext(connection.dup())  # outlasts the node's hang-up
             self.hospital.received.append(decoded(data))
             connection.sendall(mllp.framed(*frames(decoded(data))))
         self.hospital.answer = answer

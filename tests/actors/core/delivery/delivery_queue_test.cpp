@@ -10,7 +10,7 @@
 namespace vigie::delivery {
 namespace {
 
-constexpr DeliveryTimeouts timeouts{30_s, 5_s, 2_s, 1_s, 10_s, 5_min, 1_min};
+constexpr DeliveryTimeouts timeouts{30_s, 5_s, 2_s, 1_s, 10_s, 5_min, 1_min, 5_s};
 
 class CourierTest : public ::testing::Test {
  protected:
@@ -35,6 +35,12 @@ class CourierTest : public ::testing::Test {
     now_ = now_ + time;
     act([&](Steps& out) { queue_.passed(now_, out); });
   }
+  void expect_only_hanging_up() {
+    EXPECT_EQ(queue_.next_due(), now_ + timeouts.idle_max);
+    pass(timeouts.idle_max);
+    EXPECT_EQ(done(), "idle");
+    EXPECT_FALSE(queue_.next_due());
+  }
   /// What the last input made of it, in a line.
   std::string done() const { return done_; }
 
@@ -51,7 +57,7 @@ class CourierTest : public ::testing::Test {
     }
   }
   static std::string text(const Connect&) { return "connect"; }
-  static std::string text(const HangUp&) { return "hang up"; }
+  static std::string text(const HangUp& s) { return s.is_idle ? "idle" : "hang up"; }
   static std::string text(const Transmit& s) { return "send " + s.id; }
   static std::string text(const Settle& s) {
     if (s.outcome == SendOutcome::withdrawn) return s.id + " withdrawn";
@@ -86,7 +92,7 @@ TEST_F(CourierTest, AnUnexplainedRejectionAfterTheCommitAnswerNeedsANewId) {
   answered("CA", "R1");
   answered("AE", "R1", "");
   EXPECT_EQ(done(), "R1 needs a new id: AE dit");
-  EXPECT_FALSE(queue_.next_due());
+  expect_only_hanging_up();
 }
 
 TEST_F(CourierTest, ACommitAnswerThenSilenceIsADelivery) {
@@ -101,6 +107,7 @@ TEST_F(CourierTest, ACommitAnswerThenSilenceIsADelivery) {
   EXPECT_EQ(done(), "");
   pass(1_ms);
   EXPECT_EQ(done(), "R1 delivered: CA [CA]");
+  expect_only_hanging_up();
 }
 
 TEST_F(CourierTest, AnErrorAfterTheCommitAnswerConcernsOnlyItsMessage) {
@@ -242,7 +249,7 @@ TEST_F(CourierTest, ASlowHospitalGetsNoReportTwice) {
     if (second % 12 == 0) answered("AA", "R" + std::to_string(second / 12));
   }
   EXPECT_EQ(done(), "R5 delivered: AA dit [AA 102]");
-  EXPECT_EQ(queue_.next_due(), std::nullopt);
+  expect_only_hanging_up();
 }
 
 TEST_F(CourierTest, AnAnswerThatComesAfterAllCounts) {
@@ -324,10 +331,17 @@ TEST_F(CourierTest, EveryRejectionIsRetriedUntilTheMessageIsAcknowledged) {
         answered(code, "R1", error, "Patient inconnu");
         ASSERT_TRUE(queue_.next_due()) << code << error;
         ASSERT_EQ(aside_.is_fault, count >= tries_before_fault);
-        const Millis wait = *queue_.next_due() - now_;
+        const BootTime rejected_at = now_;
+        pass(*queue_.next_due() - now_);
+        if (count > 3) {  // a long wait leaves the listener to other centres
+          ASSERT_EQ(done(), "idle");
+          pass(*queue_.next_due() - now_);
+          ASSERT_EQ(done(), "connect");
+          opened();
+        }
+        const Millis wait = now_ - rejected_at;
         ASSERT_GE(wait, std::min(1_s * count, 10_s)) << "it backs off";
         ASSERT_LE(wait, timeouts.backoff_max);
-        pass(wait);
         ASSERT_EQ(done(), "send R1");
       }
       EXPECT_EQ(aside_.rejection, code + " Patient inconnu");
@@ -364,7 +378,7 @@ TEST_F(CourierTest, AnAcknowledgementWithAnErrorIsNotRetried) {
   opened();
   answered("AA", "R1", "204|E");
   EXPECT_TRUE(done().starts_with("R1 failed: AA")) << done();
-  EXPECT_FALSE(queue_.next_due());
+  expect_only_hanging_up();
 }
 
 TEST_F(CourierTest, ATimeoutIsAFaultAtOnceAndALostConnectionIsNot) {
@@ -377,6 +391,20 @@ TEST_F(CourierTest, ATimeoutIsAFaultAtOnceAndALostConnectionIsNot) {
   pass(30_s);
   EXPECT_TRUE(aside_.is_fault);
   EXPECT_EQ(aside_.rejection, "");
+}
+
+TEST_F(CourierTest, ACentreWithoutAQuorumDoesNotKeepTheListener) {
+  add("R1", 1);
+  opened();
+  pass(timeouts.idle_max);
+  EXPECT_EQ(done(), "");
+  Steps steps;
+  queue_.not_sent("R1", now_, steps);
+  EXPECT_EQ(queue_.next_due(), now_);
+  pass(0_s);
+  EXPECT_EQ(done(), "idle");
+  pass(timeouts.backoff_min);
+  EXPECT_EQ(done(), "connect");
 }
 
 TEST_F(CourierTest, AFailedReadBarrierIsNoFaultOfTheHospitalAndAddsNoBackoff) {
