@@ -72,6 +72,7 @@ void ask_about_readings(const ReportFile& file, std::vector<ReviewQuestion>& que
 ReportFile report_file(const replies::ExamDetail& exam) {
   ReportFile file{exam.side, exam.sealed};
   file.is_cancel_asked = exam.has(ExamFlag::cancel_asked);
+  file.is_scan_in_progress = std::ranges::count(exam.flags, replies::in_progress_flag) > 0;
   file.seen = exam.result_index;
   if (exam.parent.empty() || exam.countersign) file.readings = exam.opinions;
   for (const auto* messages : {&exam.parent_messages, &exam.messages}) {
@@ -106,6 +107,10 @@ Result<ReportReview> review_report(const ReportFile& file, std::string_view type
   };
   constexpr std::size_t quoted_bytes = 120;
   ask_about_readings(file, out.questions);
+  if (file.is_scan_in_progress) {
+    ask("in_progress", "the SCAN IS STILL IN PROGRESS, so series may be missing",
+        "l'ACQUISITION EST ENCORE EN COURS : il peut manquer des séries");
+  }
   if (file.is_cancel_asked) {
     ask("cancel_asked", "the hospital ASKS TO CANCEL this exam",
         "l'hôpital DEMANDE L'ANNULATION de cet examen");

@@ -22,6 +22,7 @@ struct ReportFile {
   bool is_cancel_asked = false;
   std::vector<replies::OpinionRow> readings = {};  ///< of colleagues
   LogIndex seen = {};  ///< for Sign::seen, once the questions are confirmed
+  bool is_scan_in_progress = false;
 };
 ReportFile report_file(const replies::ExamDetail& exam);
 

@@ -278,6 +278,7 @@ replies::ExamRow row_of(const View& v, const Exam& e, Extent extent) {
   row.result_index = room::result_index(v.state, e);
   row.submitted = room::is_submitted(e);
   row.flags = replies::flag_names(e.flags);
+  if (is_read_during_scan(e)) row.flags.emplace_back(replies::in_progress_flag);
   row.unread_messages = unread_counts(e);
   row.outdated_report = has_outdated_report(e);
   row.revision = e.stops.revision();

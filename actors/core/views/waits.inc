@@ -38,7 +38,7 @@ TASK_WAIT(call_reader, none, "close_task", "A call to a reader who lost the exam
 TASK_WAIT(critical_result, critical_waits, "tell_result ack_critical close_task", "The doctor to learn of a critical result")
 TASK_WAIT(undelivered, none, "resend_report close_task", "The repair of a feed")
 TASK_WAIT(call_hospital, call_waits, "tell_result", "A call with a result, a correction or a withdrawal")
-TASK_WAIT(images_after_report, task_waits, "revise_report close_task", "The author to look at late images")
+TASK_WAIT(images_after_report, task_waits, "revise_report close_task", "The author to look at late or removed images")
 TASK_WAIT(new_report, reading_waits, "revise_report close_task", "The replacement of a withdrawn report")
 TASK_WAIT(hand_over, none, "keep give close_task", "A decision at the end of the hospital's on-call period")
 TASK_WAIT(identity, task_waits, "same_patient join_exams other_patient", "A check of the patient's identity")

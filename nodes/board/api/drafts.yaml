@@ -79,7 +79,7 @@ components:
           description: What the author should confirm. Ignore `critical_lost` if the correction stays critical.
           items:
             type: string
-            enum: [opposite_side, sides_differ, normal_conclusion, empty_conclusion, unfilled_field, unread_message, critical_lost, cancel_asked]
+            enum: [opposite_side, sides_differ, normal_conclusion, empty_conclusion, unfilled_field, unread_message, critical_lost, in_progress, cancel_asked]
         questions: {type: object, additionalProperties: {type: string}, description: Each warning in words.}
         critical: {type: string, description: The critical finding of the report that a correction replaces.}
         unfilled_fields:

@@ -65,6 +65,7 @@ void add_labels(replies::ExamDetail& exam) {
 }
 
 void annotate_card(Json& json, const ExamCard& card) {
+  if (card.in_progress) json["flags"].push_back(replies::in_progress_flag);
   json.erase("unacked");
   for (const Concern one : list_of(card.unacked)) json["unacked"].push_back(name_of(one));
   json["name"] = presentation::exam_name(card);

@@ -210,9 +210,11 @@ void OrderNotices::acquisition_started(std::size_t i) {
   const hl7::Order& order = orders_.order(i);
   const Exam* exam = orders_.exam(i);
   if (exam && is_unregulated(*exam)) {
-    return merge_notice(i, noted(order.request.sealed, hl7::remark_item(hl7::Remark::begun_early)));
+    merge_notice(i, noted(order.request.sealed, hl7::remark_item(hl7::Remark::begun_early)));
+    if (!room::levels::awaits_end_of_scan(around_.level)) return;
+  } else if (exam) {
+    merge_notice(i, order.request.sealed);
   }
-  if (exam) merge_notice(i, order.request.sealed);
   changes_.add(order, AcquisitionStarted{exam_ref(i)});
   for (const Exam* part : orders_.match(i).parts) {
     changes_.add(order, AcquisitionStarted{{part->id, part->request.key, {}}});

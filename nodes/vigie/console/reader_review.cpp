@@ -112,6 +112,7 @@ void ReaderConsole::note_order(const Event& event) {
   if (event.kind == EventKind::procedure_changed || event.card->revision > watched.order.revision)
     watched.seen.reset();
   watched.order = order_in(*event.card);
+  watched.file.is_scan_in_progress = event.card->in_progress;
 }
 
 void ReaderConsole::fetch_order(const std::string& number, const std::function<void()>& then) {

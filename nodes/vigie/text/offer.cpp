@@ -25,6 +25,7 @@ std::vector<std::string> warnings_of(const ExamCard& card) {
   if (has(card.flags, ExamFlag::partial)) warnings.emplace_back("partial");
   if (has(card.flags, ExamFlag::unacked_change)) warnings.emplace_back("unacked_change");
   if (has(card.flags, ExamFlag::goes_preliminary)) warnings.emplace_back("goes_preliminary");
+  if (card.in_progress) warnings.emplace_back(replies::in_progress_flag);
   return warnings;
 }
 
@@ -136,6 +137,7 @@ std::string offer_text(const Place& place, const ExamCard& card) {
   const std::string child = child_said(name_of(card.age_class));
   if (!child.empty()) text += ", " + child;
   text += (from ? ", " + from->name : std::string()) + ", rappel " + card.callback_phone;
+  if (card.in_progress) text += ", " + in_french(Group::flag, replies::in_progress_flag);
   text += warnings_text(card.flags) + instructions_text(card.instructions);
   for (const std::string& prior : card.priors) text += ", antérieur " + prior;
   return on_one_line(text + clinical_text(presentation::order_view(card), card.answers));

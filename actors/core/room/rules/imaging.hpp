@@ -48,6 +48,12 @@ std::vector<ExamId> exams_linked_to(const State& state, EstablishmentId hospital
                                     const std::string& uid);
 /// Records `kind` on the exam and on its open child exams, whose readers look at the same images.
 void notify_readers(Context& ctx, Exam& exam, EventKind kind, const std::string& text);
+/// Opens a task for the author, if a report may describe images that are no longer the exam's.
+void review_removed_images(Context& ctx, Exam& exam);
+/// True if its studies have images, and none is growing.
+bool has_quiet_images(const Exam& exam);
+/// Quiet studies complete the images, unless the exam awaits_end_of_scan().
+void complete_if_quiet(Context& ctx, Exam& exam);
 /// Links the study, or updates the exam's copy of it.
 void store_study(Context& ctx, Exam& exam, Study study);
 /// Takes a linked study off, and notifies the exam's readers. @param why The event's text.
@@ -114,6 +120,20 @@ void open_stalled_task(Context& ctx, Exam& exam);
 void update_stalled_task(Context& ctx, const Exam& exam);
 /// The hospital reports a scan: opens the task unapproved_scan if a person would have been refused.
 void note_scan(Context& ctx, Exam& exam);
+
+// running_scan.cpp
+
+/// True if an AcquisitionStarted is the RIS's first report of a scan that has not ended.
+bool starts_scan(const Attempt& ctx, const Exam& exam);
+void start_scan(Context& ctx, Exam& exam);
+/// @return false: none was running.
+bool end_scan(Context& ctx, Exam& exam);
+/// Before the images of a local exam are joined.
+void join_scan(Context& ctx, Exam& exam, const Exam& local);
+/// True while a pause in its images does not complete it.
+bool awaits_end_of_scan(const Exam& exam);
+/// When the studies that became quiet during the scan complete an exam in ACQUIRING; 0: not yet.
+FedTime paused_studies_due(const Exam& exam);
 
 // studies.cpp
 

@@ -187,7 +187,8 @@ export function ReadBack(props: ReadBackProps) {
   const [details, again] = useExam(link, props.exam.exam);
   const exam = details || props.exam;
   const unread = unreadFor('reader', details?.messages ?? []).pop()?.message;
-  const basis = [exam.side, exam.modality, exam.revision, unread].join();
+  const isScanning = !!exam.flags?.includes('in_progress');
+  const basis = [exam.side, exam.modality, exam.revision, isScanning, unread].join();
   const {decoded, error} = useDecoded(props, basis);
   // A correction, or a text that is sent again, keeps its critical mark until the author changes it.
   const isSupervised = details?.opinions?.some((one) => one.purpose === 'supervision');

@@ -113,6 +113,7 @@ void set_deadline(const Directory& directory, Exam& exam) {
 
 void make_ready(Context& ctx, Exam& exam) {
   exam.ready_at = ctx.at;
+  exam.scan.has_paused = false;
   if (!exam.first_image_at) exam.first_image_at = ctx.at;
   exam.relax_step = exam.urgency == Urgency::p0 ? 2 : 0;
   if (is_overflowing(ctx.state, exam.group)) set_flag(exam, ExamFlag::overflow, true);

@@ -53,6 +53,12 @@ FedTime waiting_due(const Exam& exam, const Rules& rules) {
   return std::max(exam.ready_at, exam.state_since) + patience;
 }
 
+/// Without a PACS or an expected count, the images are complete once no more arrive.
+bool completes_by_silence(const Exam& exam) {
+  return exam.images_at && exam.images_expected == 0 && !waits_for_pacs(exam) &&
+         !awaits_end_of_scan(exam);
+}
+
 FedTime images_due(const Exam& exam, const Directory& directory) {
   const Rules& rules = directory.rules;
   const FedTime last_news = std::max(exam.images_at, exam.imaging.reported_at);
@@ -60,7 +66,7 @@ FedTime images_due(const Exam& exam, const Directory& directory) {
     return exam.reminders == 0 ? last_news + rules.images_stalled : FedTime{};
   }
   if (!exam.images_at) return exam.reminders == 0 ? exam.state_since + rules.no_images : FedTime{};
-  if (exam.images_expected == 0) {
+  if (completes_by_silence(exam)) {
     const Protocol* protocol = directory.protocol(exam.protocol);
     const bool own = protocol && protocol->quiet > 0_ms;
     return exam.images_at + (own ? protocol->quiet : quiet_time(exam.request.modality));
@@ -204,7 +210,7 @@ void claim_ran_out(Context& ctx, Exam& exam) { release_claim(ctx, exam, "timeout
 
 void images_stop(Context& ctx, Exam& exam) {
   if (!exam.images_at && !exam.imaging.reported_at) return images_do_not_come(ctx, exam);
-  if (exam.images_expected == 0 && !waits_for_pacs(exam)) return make_ready(ctx, exam);
+  if (completes_by_silence(exam)) return make_ready(ctx, exam);
   remind(ctx, exam, EventKind::images_stalled);
   open_stalled_task(ctx, exam);
 }
@@ -277,6 +283,9 @@ Deadline deadline_of(const Exam& exam, const Directory& directory) {
     case ExamState::protocolled:
       return {protocol_due(exam, rules), protocol_waits};
     case ExamState::acquiring:
+      if (const FedTime due = paused_studies_due(exam)) return {due, complete_if_quiet};
+      if (exam.scan.is_running && completes_by_silence(exam))  // urgent, so never deferred
+        return {images_due(exam, directory), make_ready};
       if (exam.reminders == stall_deferred && !exam.notes.empty()) {  // closing it left a note
         return {exam.notes.back().at + rules.images_stalled * 3, open_stalled_task};
       }

@@ -52,14 +52,6 @@ void withdraw_completion(Context& ctx, Exam& exam) {
   }
 }
 
-void complete_if_quiet(Context& ctx, Exam& exam) {
-  const bool is_quiet =
-      has_study_in(exam, StudyState::quiet) && !has_study_in(exam, StudyState::growing);
-  if (!is_quiet || exam.images == 0 || stage_of(exam) >= ExamState::ready) return;
-  if (!std::exchange(exam.request.images_complete, true)) exam.imaging.is_complete = true;
-  if (exam.state == ExamState::acquiring) make_ready(ctx, exam);
-}
-
 /// A series arrives over many commands. The reader is notified when it begins and when it ends,
 /// and after the report it opens one task.
 void late_images_arrive(Context& ctx, Exam& exam, const Study& before, const Study& after) {
@@ -113,6 +105,24 @@ void notify_readers(Context& ctx, Exam& exam, EventKind kind, const std::string&
   }
 }
 
+void review_removed_images(Context& ctx, Exam& exam) {
+  if (levels::reviews_removed_images(ctx.level()) && is_final(exam.state))
+    open_task(ctx, exam, TaskKind::images_after_report, ctx.rules().task);
+}
+
+bool has_quiet_images(const Exam& exam) {
+  return exam.images > 0 && has_study_in(exam, StudyState::quiet) &&
+         !has_study_in(exam, StudyState::growing);
+}
+
+void complete_if_quiet(Context& ctx, Exam& exam) {
+  if (!has_quiet_images(exam) || stage_of(exam) >= ExamState::ready) return;
+  exam.scan.has_paused = awaits_end_of_scan(exam);
+  if (exam.scan.has_paused) return;
+  if (!std::exchange(exam.request.images_complete, true)) exam.imaging.is_complete = true;
+  if (exam.state == ExamState::acquiring) make_ready(ctx, exam);
+}
+
 void store_study(Context& ctx, Exam& exam, Study study) {
   std::vector<Study>& studies = exam.imaging.studies;
   auto slot = std::ranges::find(studies, study.uid, &Study::uid);
@@ -131,6 +141,7 @@ void store_study(Context& ctx, Exam& exam, Study study) {
   if (study.state == StudyState::gone) {
     notify_readers(ctx, exam, EventKind::study_gone, {});
     open_task(ctx, exam, TaskKind::study_gone, ctx.rules().task);
+    if (before.images > 0) review_removed_images(ctx, exam);
   } else if (stage_of(exam) < ExamState::ready) {
     if (!is_new) mention(ctx, exam, EventKind::images_progress, std::to_string(exam.images));
   } else if (!is_new || exam.images > total_before) {  // a person may have counted them already
@@ -166,6 +177,7 @@ Study take_study_off(Context& ctx, Exam& exam, std::string uid, const char* why)
   exam.images = image_total(exam);
   withdraw_completion(ctx, exam);
   notify_readers(ctx, exam, EventKind::study_unlinked, why);
+  if (study.images > 0) review_removed_images(ctx, exam);
   if (!has_study_in(exam, StudyState::gone)) close_task(ctx, exam, TaskKind::study_gone);
   if (study.state == StudyState::growing) complete_if_quiet(ctx, exam);
   // A study that stays with another exam is not listed as in doubt.

@@ -57,6 +57,7 @@ Exam child_of(const Context& ctx, const Exam& parent, const AskRead& command) {
   child.protocol_version = child.protocol_acked = parent.protocol_version;
   set_flag(child, ExamFlag::bypassed, has(parent.flags, ExamFlag::bypassed));
   child.images = parent.images;
+  child.scan.is_running = parent.scan.is_running;
   child.instructions = parent.instructions;
   child.checklist = parent.checklist;
   child.imaging.priors = parent.imaging.priors;

@@ -21,7 +21,7 @@ void set_child_urgency(Context& ctx, ExamId id, Urgency urgency) {
 auto inherited_members(auto& exam) {
   return std::tie(exam.answers, exam.request.age_class, exam.request.accessions,
                   exam.request.studies, exam.request.priors, exam.agreement, exam.group,
-                  exam.overflow_group);
+                  exam.overflow_group, exam.scan.is_running);
 }
 
 void follow_parent(Context& ctx, const Exam& found, const Exam& parent) {

@@ -115,6 +115,8 @@ struct NotJoined {
   }
   /// A study or a prior is copied whole, if it matches the exam. The studies set `is_complete`.
   static Members of(const Imaging& x) { return {&x.studies, &x.priors, &x.is_complete}; }
+  /// The joined studies set it.
+  static Members of(const ScanProgress& x) { return {&x.has_paused}; }
   /// The shared room numbers them again.
   static Members of(const Report& x) { return {&x.version, &x.index}; }
   static Members of(const TimelineItem& x) { return {&x.index}; }

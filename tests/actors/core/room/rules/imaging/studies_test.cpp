@@ -83,6 +83,20 @@ TEST(Studies, RepeatsAndOlderViewsOfASecondGatewayChangeNothing) {
   EXPECT_EQ(night.exam(exam).images, 20u) << "a current view may lower the count";
 }
 
+TEST(Studies, ImagesRemovedAfterTheReportAreATaskForItsAuthor) {
+  for (const bool is_deleted : {true, false}) {
+    ImagingNight night;
+    Actor& anne = night.read(p_anne);
+    anne.next();
+    const ExamId exam = night.awaiting("N1", "P1");
+    night.report(night.study("1.1", "N1", "P1"));
+    anne.sign(exam, 1);
+    is_deleted ? night.report(night.study("1.1", "N1", "P1", StudyState::gone))
+               : night.settle(exam, "1.1", StudyAction::unlink);
+    EXPECT_TRUE(has_task(night.exam(exam), TaskKind::images_after_report));
+  }
+}
+
 TEST(Studies, ALateSeriesIsShownToTheReaderAndAfterTheReportIsOneTask) {
   ImagingNight night;
   Actor& anne = night.read(p_anne);
