@@ -103,7 +103,10 @@ Bounds for_other_exam(const Story& story) {
   const bool counts_names = !is_numbered_apart || !is_imaging(fact.route);
   const bool is_confusable = fact.order == other_order || ordered.shares_identifier(incoming) ||
                              (counts_names && overlap(ordered.traits, incoming.traits));
-  return {absent, is_confusable ? asked : absent};
+  const bool may_be_duplicate =
+      !is_imaging(fact.route) &&
+      overlap(ordered.traits, known_of(story, *story.order(own_order)).traits);
+  return {absent, is_confusable || may_be_duplicate ? asked : absent};
 }
 
 }  // namespace
