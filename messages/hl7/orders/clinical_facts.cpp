@@ -42,6 +42,10 @@ HazardKind kind_of_item(const ContextItem& item) {
 /// Not Vigie's own remarks, the record of earlier versions, or the name of a person or a ward.
 bool may_mention_hazard(const ContextItem& item) {
   const std::string& place = item.field;
+  // The name of a recognised analyte may only look like a hazard: "troponine hypersensible".
+  if (item.is(ItemStatus::routine) && item.notes.empty() &&
+      clinical::names_other_analyte(item.label) && !clinical::may_measure_hazard(item.text))
+    return false;
   if (unquoted(item).field == result_field || is_one_of(place.substr(0, 3), "PID NK1") ||
       is_one_of(place, "PV1-3 PV1-6 PV1-7 PV1-10 ORC-12 OBR-16"))
     return false;

@@ -32,7 +32,7 @@ bool is_clinical_field(const ContextItem& item) {
          !is_one_of(item.field.substr(0, 3), "MSH EVN PID PD1 NK1 CTD PV1 PV2 ORC OBR TQ1 TQ2 IPC");
 }
 
-/// For kidneys and pregnancy tests, the lexicon's limit counts even beyond the laboratory's range.
+/// A renal or pregnancy test that is no hazard counts as normal, such as a filtration of 75.
 bool is_normal_result(const ContextItem& item, clinical::Patient patient) {
   constexpr std::size_t dose_bytes_max = 40;
   const bool is_number = item.text.find_first_of("0123456789<>") == 0;

@@ -76,7 +76,12 @@ bool is_flag_with_hazard(const ContextItem& item) {
 }  // namespace
 
 bool is_routing_flag(const Group& group, const Segment* segment) {
-  return segment->name == "OBX" && same_text(group.text(segment, 3, 3), "MetaDMPMSS");
+  // The national guide's first version has these codes without a coding system.
+  constexpr std::string_view codes =
+      "MASQUE_PS INVISIBLE_PATIENT INVISIBLE_REPRESENTANTS_LEGAUX CONNEXION_SECRETE "
+      "MODIF_CONFIDENTIALITYCODE DESTDMP DESTMSSANTEPS DESTMSSANTEPAT COMP_LOT";
+  return segment->name == "OBX" && (same_text(group.text(segment, 3, 3), "MetaDMPMSS") ||
+                                    is_one_of(group.text(segment, 3), codes));
 }
 
 bool is_routine_observation(const Group& group, const Segment* segment) {
@@ -92,6 +97,7 @@ bool is_routine_observation(const Group& group, const Segment* segment) {
   std::ranges::replace(value, '^', ' ');
   if (!clinical::is_analyte_value(value)) return false;
   if (clinical::names_other_analyte(name.meaning())) return true;
+  if (clinical::names_other_analyte(group.text(segment, 3, 5))) return true;
   if (!has_named_loinc_code(group, segment)) return false;
   return !clinical::may_measure_hazard(
       support::join({name.code, name.text, group.text(segment, 3, 4), group.text(segment, 3, 5),

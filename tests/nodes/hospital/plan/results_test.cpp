@@ -28,7 +28,7 @@ TEST_F(Results, ARecognisedResultIsShownQuietly) {
         {"SN|D^D-dimères^L||>^4000|µg/L", "4000"},
         {"ST|G^Groupe sanguin^L||AB négatif", "AB"},
         {"NM|CRP||77|mg/L||H\rNTE|1||Validé par le Dr AUBIN", "77"},
-        {"NM|C^Créatinine^L||96|µmol/L|45-84|H", "96"},
+        {"NM|T^TNT^L^67151-1^Troponine T hypersensible^LN||88|ng/L|<14|H", "88"},
         {"NM|F^DFG^L||74|mL/min|>90|L", "74"},
         {"ST|H^Test de grossesse^L||négatif|||N\rNTE|1||Validation biologique", "négatif"}}) {
     start();
@@ -42,7 +42,8 @@ TEST_F(Results, WhatIsNotWhollyRecognisedGoesToAPerson) {
   for (const char* result :
        {"NM|Z^Zorvase^L||12|U/L|2-9|H", "NM|Z^Sodium zorvique^L||12|||H", "NM|99999-9^^LN||12|||L",
         "NM|99999-9^Formule de Schwartz^LN||21|mL/min||L", "NM|33863-2^Cystatine C^LN||4|mg/L||H",
-        "NM|11884-4^Terme^LN||14", "TX|48767-8^Commentaire^LN||boîtier sous la clavicule",
+        "NM|11884-4^Terme^LN||14", "NM|C^Créatinine^L||96|µmol/L|45-84|H",
+        "TX|48767-8^Commentaire^LN||boîtier sous la clavicule",
         "CE|99999-9^Boîtier^LN||Y^Oui^HL70136", "ST|K^Potassium^L||6, avant sa séance",
         "NM|K^Potassium^L||6|||H\rNTE|1||Validé, avant sa séance",
         "NM|K^Potassium^L||6|||H\rNTE|1||VALIDE DR X DIALYSE"}) {
@@ -78,7 +79,8 @@ TEST_F(Results, TheRoomKnowsTheHazardsOfANewOrderUntilTheyAreLifted) {
 
 TEST_F(Results, RoutingFlagsAndAnAdmissionsDescriptionAreOnlySearchedForHazards) {
   for (const auto& [place, type] : {std::pair{"PV2||||||||||||", "ADT^A01"},
-                                    {"OBX|1|ST|DESTDMP^Envoi^MetaDMPMSS||", "ORU^R01"}}) {
+                                    {"OBX|1|ST|DESTDMP^Envoi^MetaDMPMSS||", "ORU^R01"},
+                                    {"OBX|1|ST|DESTDMP||", "ORU^R01"}}) {
     start();
     send(place + std::string("Observation"), type);
     EXPECT_FALSE(is_unacked()) << place;
@@ -97,9 +99,9 @@ TEST_F(Results, ADocumentIsNotedWhicheverMessageBringsItUnlessItIsAnImagingRepor
       start();
       send(ordered + "OBX|1|ED|R^Compte rendu" + file, type);
       send("OBX|1|ED|18748-4^Document" + file, type);
-      EXPECT_FALSE(has_text("DOCUMENT JOINT")) << type;
+      EXPECT_FALSE(has_text("joint à la demande")) << type;
       send(letter, type);
-      EXPECT_TRUE(has_text("DOCUMENT JOINT") && has_text("Lettre") && is_unacked())
+      EXPECT_TRUE(has_text("joint à la demande") && has_text("Lettre") && is_unacked())
           << type << letter;
     }
   }
