@@ -312,11 +312,16 @@ class MemoryStage {
       return std::holds_alternative<Cancel>(step.command) && exam_of(step.command) == exams_[k]->id;
     };
     if (hl7::is_over(exams_[k]->state) || std::ranges::any_of(plan.steps, cancels_it)) return;
-    const auto beyond = [](Facts facts, Facts known) {
+    const ParsedRequest& old = before_.requests[k];
+    // No lookup finds an unidentified patient by the stay, so the exam may lack what already
+    // fitted.
+    const bool is_newly_named =
+        !has_real_name(old.payload.identity) && has_real_name(now.payload.identity);
+    const auto beyond = [&](Facts facts, Facts known) {
+      if (is_newly_named) return facts;
       std::erase_if(known, hl7::is_hazard_caveat);  // it may also apply to a new hazard
       return facts_beyond(std::move(facts), known);
     };
-    const ParsedRequest& old = before_.requests[k];
     Facts sure = beyond(after_.about(now), before_.about(old));
     if (now.is_in_doubt) sure = alarming_facts(sure, now.payload);
     hl7::Sealed news;
