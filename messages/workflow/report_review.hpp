@@ -23,6 +23,7 @@ struct ReportFile {
   std::vector<replies::OpinionRow> readings = {};  ///< of colleagues
   LogIndex seen = {};     ///< for Sign::seen, once the questions are confirmed
   bool is_draft = false;  ///< `report` is a text to countersign
+  bool is_scan_in_progress = false;
 };
 ReportFile report_file(const replies::ExamDetail& exam);
 

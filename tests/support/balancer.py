@@ -1,9 +1,11 @@
 """config/samples/haproxy.cfg, unedited, in front of one feed of several centres."""
 import getpass
 import socket
+from collections.abc import Callable
 from pathlib import Path
+from typing import Any
 
-from federation import kill
+from federation import Trouble, kill
 from federation.ports import free_base, release
 from hospitals import mllp
 from support.case import EndToEnd
@@ -49,11 +51,30 @@ class Balancer:
             host, ready_port = nodes.toml(site, "site.toml")["ready_listen"].split(":")
             variables[key] = (f"{host}:{nodes.port(site, feed)} port {ready_port} "
                               f"verifyhost {site}.test {server_options}").strip()
-        nodes.run(self.name, ["env", *(f"{key}={value}" for key, value in variables.items()),
-                              "/usr/sbin/haproxy", "-db", "-f", str(SAMPLE)])
-        case.addCleanup(lambda: kill(nodes.running.pop(self.name)))
+        self.command = ["env", *(f"{key}={value}" for key, value in variables.items()),
+                        "/usr/sbin/haproxy", "-db", "-f", str(SAMPLE)]
+        self.run(self.name)
         listening = f"0100007F:{self.port:04X} 00000000:0000 0A"
-        wait("HAProxy", lambda: listening in Path("/proc/self/net/tcp").read_text(), 0.02)
+        self.wait("HAProxy", lambda: listening in Path("/proc/self/net/tcp").read_text(), 0.02)
+
+    def run(self, name: str, *options: str) -> None:
+        self.nodes.run(name, [*self.command, *options])
+        self.case.addCleanup(lambda: kill(self.nodes.running.pop(name)))
+
+    def reload(self) -> None:
+        """A new process takes the port, and the old one keeps the sender's connection."""
+        old, self.name = self.name, self.name + "-reloaded"
+        self.run(self.name, "-sf", str(self.nodes.running[old].pid))
+        self.wait("the reload", lambda: "Proxy in_service stopped" in self.nodes.log(old))
+
+    def wait(self, what: str, check: Callable[[], Any], every: float = 0.2) -> Any:
+        """A failure has each process's exit code and last log lines, because the folder is not kept."""
+        try:
+            return wait(what, check, every)
+        except (Trouble, OSError) as error:
+            logs = "".join(f"\n{name}, exit code {process.poll()}:\n{self.nodes.log(name)[-1500:]}"
+                           for name, process in self.nodes.running.items())
+            raise Trouble(f"{what}: {error!r}{logs}") from None
 
     def connect(self, source: str = "127.0.0.1") -> socket.socket:
         return self.case.enterContext(
@@ -65,11 +86,11 @@ class Balancer:
             if not (ack := exchange(self.connection, message)):
                 self.connection = None
             return ack
-        return str(wait("an acknowledgement", attempt))
+        return str(self.wait("an acknowledgement", attempt))
 
     def wait_until(self, server: str, state: str) -> None:
-        wait(f"{server} {state}", lambda: f"{server} is {state}" in
-             "".join(self.nodes.log(self.name).rpartition(f"{server} is ")[1:]))
+        self.wait(f"{server} {state}", lambda: f"{server} is {state}" in
+                  "".join(self.nodes.log(self.name).rpartition(f"{server} is ")[1:]))
 
 
 def new_order() -> bytes:

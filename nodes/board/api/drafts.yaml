@@ -82,7 +82,7 @@ components:
           items:
             type: string
             enum: [opposite_side, sides_differ, normal_conclusion, empty_conclusion, unfilled_field, unread_message, critical_lost, cancel_asked,
-                   colleague_answer, region_unread, replaces_report]
+                   colleague_answer, region_unread, replaces_report, in_progress]
         questions: {type: object, additionalProperties: {type: string}, description: Each warning in words.}
         critical: {type: string, description: The critical finding of the text that a correction or a countersignature replaces.}
         images_changed: {type: string, description: "One more question, unless you know that the author has reloaded the images."}

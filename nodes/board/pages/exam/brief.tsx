@@ -15,7 +15,7 @@ import {criticalText, Findings, protocolText, Side} from './facts';
 import {ExamNotes, NewTexts, reasonText} from './history';
 import {Studies} from './images';
 import {UnreadAnswers} from './opinions';
-import {ChangedValues} from './order';
+import {ChangedValues, IdentityWarnings} from './order';
 import {ReportText} from './report_text';
 import {examName} from './wording';
 
@@ -124,6 +124,7 @@ function ChangeToReview({exam}: {exam: Exam}) {
   return (
     <>
       {!exam.tasks.some((one) => one.only_new_text) && <ChangedValues exam={exam} />}
+      <IdentityWarnings exam={exam} />
       <NewTexts exam={exam} />
       {protocol && <p>{tr('order_line', tr('field_protocol'), protocol)}</p>}
     </>
@@ -177,6 +178,7 @@ const reasons: Record<string, ComponentType<{exam: Exam}>> = {
     return note ? <Quote note={note} /> : null;
   },
   review_change: ChangeToReview,
+  identity: IdentityWarnings,
   images_stalled: StalledImages,
   unapproved_scan: UnapprovedScan,
   unsent_revision: ({exam}) => (

@@ -209,7 +209,8 @@ export function ReadBack(props: ReadBackProps) {
   const exam = details || props.exam;
   const unread = unreadFor('reader', details?.messages ?? []).pop()?.message;
   const answers = (exam as Exam).opinions?.filter((one) => one.unread_by).length || 0;
-  const basis = [exam.side, exam.modality, exam.revision, unread, answers].join();
+  const isScanning = !!exam.flags?.includes('in_progress');
+  const basis = [exam.side, exam.modality, exam.revision, isScanning, unread, answers].join();
   const {decoded, error} = useDecoded(props, basis);
   // A correction, or a text that is sent again, keeps its critical mark until the author changes it.
   const isSupervised = details?.opinions?.some((one) => one.purpose === 'supervision');
