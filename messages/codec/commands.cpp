@@ -334,7 +334,8 @@ RECORD(CloseTask, schema::CloseTask,
   ENUM(task, Task)
   NAME(reason, Reason)
   VALUE(revision, Revision)
-  VALUE(same_patient, SamePatient))
+  VALUE(same_patient, SamePatient)
+  VALUE(seen, Seen))
 
 RECORD(LinkOrder, schema::LinkOrder,
   VALUE(exam, Exam)

@@ -1173,6 +1173,8 @@ struct CloseTask {
   samePatient @4 :Bool;
   # For the task `identity`, from level 12 on: the exam takes the identity that its warning names.
   # Otherwise it keeps its patient.
+  seen @5 :UInt64;
+  # For `unread_answer`: the exam's `result_index` as it was shown. A newer answer keeps its task. 0: all.
 }
 
 struct LinkOrder {

@@ -124,8 +124,8 @@ Answer on_set_level(Context& ctx, const SetLevel& command) {
     });
     for (const ExamId id : to_update) (void)ctx.state.edit_exam(id);
   }
-  if (!levels::prefers_paediatric_reader(before) &&
-      levels::prefers_paediatric_reader(command.level))
+  if (before < routing::level_of_paediatric_preference &&
+      command.level >= routing::level_of_paediatric_preference)
     give_to_free(ctx);
   if (!levels::opens_late_report_task(before) && levels::opens_late_report_task(command.level)) {
     for (const ExamId id : ctx.state.reported()) {

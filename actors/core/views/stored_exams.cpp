@@ -53,6 +53,7 @@ bool add_if_admitted(const room::State& state, const FileReport& stored, const a
   const room::Attempt attempt{state, stored.author, Role::reader,
                               session ? session->id : SessionId{}, &exam};
   if (is_forwarded || room::check(attempt, command)) return is_forwarded;
+  if (is_open(exam) && report.kind == ReportKind::addendum) return false;  // it will be late
   const auto admission = room::admission_of(attempt, exam, report, command.revision);
   const bool awaits_review = admission == room::Admission::waits && is_open(exam);
   if (admission != room::Admission::sent && !awaits_review) return false;

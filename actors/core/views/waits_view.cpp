@@ -199,6 +199,15 @@ void add_critical_result(const View& v, const Exam& reading, replies::ExamRow& r
   const bool is_removed = is_finding_removed(exam, line);
   if (is_removed && line.settled) return;
   if (is_removed) line.finding += " (RETIRÉ DEPUIS : lire la dernière version)";
+  // Only the removal of one region's finding asks for a call without a new mark.
+  const bool has_lost_one = !is_removed && !line.settled && !exam.regions.empty() &&
+                            std::ranges::all_of(line.marks, &replies::CriticalMarkRow::settled);
+  if (has_lost_one) line.finding += " (RECTIFIÉ DEPUIS : lire la dernière version)";
+  const std::string standing = room::critical_mark(exam);
+  const bool is_only_reported =
+      std::ranges::all_of(line.marks, [](const auto& mark) { return mark.text.empty(); });
+  if (line.settled && !exam.regions.empty() && !standing.empty() && is_only_reported)
+    line.finding = standing;
   row.critical_result = std::move(line);
 }
 

@@ -17,6 +17,7 @@ RegionAuthor author_after(std::string_view heading, std::string_view label) {
   const std::size_t name_end = person.find(number_label);
   if (name_end == person.npos) return {std::string(person), {}};
   const std::string_view number = person.substr(name_end + number_label.size());
+  if (number.starts_with("inconnu")) return {std::string(person.substr(0, name_end)), {}};
   return {std::string(person.substr(0, name_end)), std::string(number.substr(0, number.find(')')))};
 }
 

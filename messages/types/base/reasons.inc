@@ -220,7 +220,7 @@ REASON(150, request_changed,
        "la demande a changé depuis son affichage (%2) : votre texte est conservé, NON ENVOYÉ")
 REASON(151, awaits_review,
        "your text is stored, and was not sent: send it again after its review, and phone an urgent result now",
-       "votre texte est conservé, NON ENVOYÉ : renvoyez-le après sa relecture, et téléphonez tout de suite un résultat urgent")
+       "votre texte est conservé, NON ENVOYÉ : renvoyez-le après sa relecture s'il n'est pas contresigné, et téléphonez tout de suite un résultat urgent")
 REASON(152, report_withdrawn,
        "the report is withdrawn: only a correction with the whole text can follow",
        "le compte rendu est retiré : seule une rectification complète peut le remplacer")
@@ -248,8 +248,8 @@ REASON(163, newer_result,
        "the call is recorded, but there is another result to phone: open the exam again",
        "l'appel est noté, mais un autre résultat reste à téléphoner : rouvrez l'examen")
 REASON(164, reviewed_text_changed,
-       "the text under review has changed, so yours was not sent: read it, then sign again",
-       "le texte à relire a changé, le vôtre est NON ENVOYÉ : relisez-le, puis signez de nouveau")
+       "a colleague's text has changed, so yours was not sent: read it, then sign again",
+       "le texte d'un confrère a changé, le vôtre est NON ENVOYÉ : relisez-le, puis signez de nouveau")
 REASON(165, cannot_countersign,
        "this exam has no text that can be countersigned now: sign yours as an ordinary answer",
        "cet examen n'a pas de texte à contresigner pour l'instant : signez le vôtre comme un avis")
@@ -258,6 +258,9 @@ REASON(167, no_proposed_identity,
        "aucune identité à appliquer : demander à l'hôpital de corriger ou de fusionner le dossier")
 REASON(166, countersigned, "a reviewer has edited and signed this report",
        "un senior a modifié et signé ce compte rendu")
+REASON(168, heading_needed,
+       "you have read several regions: write each corrected text under its heading line in the report",
+       "vous avez lu plusieurs régions : écrivez chaque texte rectifié sous sa ligne de titre du compte rendu")
 // Why a client left a node.
 REASON(90, no_answer, "no answer; is the node up, and this key in the directory?",
        "pas de réponse ; le nœud tourne-t-il, cette clé est-elle dans l'annuaire ?")

@@ -15,9 +15,12 @@ inline constexpr std::string_view incomplete_notice = "COMPTE RENDU INCOMPLET. L
 inline constexpr std::string_view other_regions_title = "AUTRES RÉGIONS";
 inline constexpr std::string_view region_title_start = "RÉGION ";
 inline constexpr std::string_view region_reader_label = " - LECTURE : ";
+inline constexpr std::string_view provisional_region_label = " - PROVISOIRE";
+inline constexpr std::string_view outdated_region_label =
+    " - RÉDIGÉ AVANT UNE MODIFICATION DE LA DEMANDE";
 
 struct RegionBlock {
-  std::string_view heading;  ///< the whole line; empty for the text before the first heading
+  std::string_view heading;  ///< empty for the text before the first heading
   std::string_view text;     ///< without the blank lines around it
 
   std::string_view title() const { return heading.substr(0, heading.find(region_reader_label)); }
@@ -34,6 +37,17 @@ inline std::string_view without_blank_ends(std::string_view text) {
   return text.substr(0, text.find_last_not_of(blanks) + 1);
 }
 
+/// Words that a doctor has typed at the end of a heading's line belong to the text.
+inline std::string_view without_typed_end(std::string_view line) {
+  std::size_t end = line.find(')', line.rfind("(RPPS "));
+  if (end == line.npos) return line;
+  ++end;
+  for (const std::string_view label : {provisional_region_label, outdated_region_label}) {
+    if (line.substr(end).starts_with(label)) end += label.size();
+  }
+  return line.substr(0, end);
+}
+
 /// The first block has no heading, and may be empty. An ordinary report has no other.
 inline std::vector<RegionBlock> region_blocks(std::string_view text) {
   std::vector<RegionBlock> blocks(1);
@@ -43,8 +57,8 @@ inline std::vector<RegionBlock> region_blocks(std::string_view text) {
     const std::string_view line = without_blank_ends(text.substr(at, end - at));
     if (!is_region_heading(line)) continue;
     blocks.back().text = without_blank_ends(text.substr(begin, at - begin));
-    blocks.push_back({line, {}});
-    begin = end;
+    blocks.push_back({without_typed_end(line), {}});
+    begin = static_cast<std::size_t>(line.data() - text.data()) + blocks.back().heading.size();
   }
   blocks.back().text = without_blank_ends(text.substr(begin));
   return blocks;

@@ -138,6 +138,7 @@ struct CloseTask {
   std::uint32_t revision = 0;  ///< Stops::revision() as it was shown; 0: not stated
   /// For the task `identity`: the exam takes the identity that the hospital gave. Level 12.
   bool same_patient = false;
+  LogIndex seen = {};  ///< for unread_answer, as in TellResult
   bool operator==(const CloseTask&) const = default;
 };
 

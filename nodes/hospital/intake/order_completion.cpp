@@ -195,6 +195,7 @@ Batch complete_identity(const room::State& state, const room::State* shared, Utc
     follow_up = complete_requests(state, shared, now, change, exam.id);
   } else {
     request.sealed = with_proposed(request.sealed, {});
+    std::get<Amend>(change).assessment = {Impact::quiet};
   }
   follow_up.steps.insert(follow_up.steps.begin(), batch_step(change).value());
   return guarded_by(state, queries, std::move(follow_up));

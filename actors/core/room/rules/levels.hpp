@@ -313,8 +313,6 @@ constexpr bool compares_like_stays(Level level) { return level >= Level{12}; }
 constexpr bool confirms_identity(Level level) { return level >= Level{12}; }
 /// A node that supports this level can expand compressed snapshot chunks.
 inline constexpr Level of_compressed_snapshots{12};
-/// For a child, the paediatric skill is preferred like any other, and no longer required.
-constexpr bool prefers_paediatric_reader(Level level) { return level >= Level{12}; }
 /// Between the RIS's "started" and "done", a pause in the images completes only a P0 or P1 (T67).
 constexpr bool awaits_end_of_scan(Level level) { return level >= Level{12}; }
 /// Images that are deleted or unlinked after the report give its author a task (T30).

@@ -22,6 +22,8 @@ RegionText region_text_of(const State& state, const Exam& child, const Report& t
 bool store_region_text(const State& state, Exam& parent, const RegionText& region);
 /// `basis` with the texts and critical marks of all regions.
 Report whole_report(const State& state, const Exam& exam, Report basis);
+/// The author has read several regions, and the correction does not say which one it replaces.
+bool needs_region_heading(const Exam& exam, PersonId author, std::string_view correction);
 /// The correction has a colleague's region as it was before they corrected it.
 bool has_replaced_region(const Exam& exam, PersonId author, std::string_view correction);
 /// Stores a text that is about to be sent, and returns what the hospital gets. Unless the exam is
@@ -32,6 +34,10 @@ Report with_regions(const State& state, Exam& exam, Report text, PersonId drafte
 // regions.cpp
 /// Sends the preliminary or signed text of a region to the hospital.
 void deliver_region(Context& ctx, const Exam& child, const Report& text);
+/// The first region that this person has signed, other than the main text; nullptr: there is none.
+const RegionText* signed_region_of(const Exam& exam, PersonId author);
+/// Sends an addendum by a region's author while the report is still preliminary.
+Answer add_to_region(Context& ctx, Exam& exam, Report addendum, std::uint32_t revision);
 /// Call after the reports of the exam's copy in a local room have been joined.
 void join_regions(Context& ctx, Exam& exam, const Exam& local);
 

@@ -213,7 +213,7 @@ Answer on_close_task(Context& ctx, const CloseTask& command) {
   if (command.task == TaskKind::settle_late) settle_disputed_reports(ctx, exam);
   if (command.task == TaskKind::local_conflict) settle_conflict(exam);
   if (command.task == TaskKind::unread_answer)
-    mark_answers_read(ctx, exam, exam.answer_for, ctx.index);
+    mark_answers_read(ctx, exam, exam.answer_for, command.seen ? command.seen : ctx.index);
   if (command.task == TaskKind::unsent_revision) {
     for (Report& held : exam.held_texts) held.settled = true;
   }

@@ -47,8 +47,24 @@ std::optional<Report> first_report_draft(const State& state, const Exam& exam) {
   return whole_report(state, exam, std::move(draft));
 }
 
+/// The report of a split exam as it would be with these texts, each in its author's region.
+Report joined_draft(const State& state, Exam copy, const std::vector<const Report*>& texts,
+                    Report basis) {
+  for (const ReportKind kind : {ReportKind::correction, ReportKind::addendum}) {
+    for (const Report* text : texts) {
+      const auto has_it = [&](const RegionText& one) {
+        return one.text.text.find(text->text) != std::string::npos;
+      };
+      const bool is_included = text->version && (kind == ReportKind::correction ||
+                                                 std::ranges::any_of(copy.regions, has_it));
+      if (text->kind == kind && !is_included) (void)with_regions(state, copy, *text);
+    }
+  }
+  return whole_report(state, copy, std::move(basis));
+}
+
 /// One text for all that is held: the newest correction, followed by the addenda that it lacks.
-std::optional<Report> revision_draft(const Exam& exam) {
+std::optional<Report> revision_draft(const State& state, const Exam& exam) {
   std::vector<const Report*> texts = texts_to_review(exam);
   if (texts.empty() || !has_space_for_text(exam)) return std::nullopt;
   const Report* first = texts.front();
@@ -60,6 +76,7 @@ std::optional<Report> revision_draft(const Exam& exam) {
   for (const Report& sent : exam.reports) {
     if (is_correction && sent.index > first->index) texts.push_back(&sent);
   }
+  if (is_correction && !exam.regions.empty()) return joined_draft(state, exam, texts, *first);
   Report draft = *first;
   draft.kind = is_correction ? ReportKind::correction : ReportKind::addendum;
   for (const Report* text : texts) {
@@ -71,7 +88,10 @@ std::optional<Report> revision_draft(const Exam& exam) {
 /// The reviewer was shown these texts, and their own replaces them.
 void settle_reviewed_texts(Exam& exam, const Report& draft) {
   if (is_final(exam.state)) {
-    for (Report& held : exam.held_texts) held.settled = true;
+    // The draft of an unsplit exam has only one author's correction.
+    for (Report& held : exam.held_texts)
+      held.settled |= held.kind != ReportKind::correction || held.author == draft.author ||
+                      !exam.regions.empty();
     std::erase_if(exam.held_texts, [&](const Report& held) { return held.text == draft.text; });
     return;
   }
@@ -119,7 +139,7 @@ std::optional<Report> draft_to_countersign(const State& state, const Exam& revie
   const Exam* exam = state.exams().find(review.parent);
   if (!exam || !levels::frees_waiting_author(state.scalars().level)) return std::nullopt;
   auto draft = is_open(*exam)          ? first_report_draft(state, *exam)
-               : is_final(exam->state) ? revision_draft(*exam)
+               : is_final(exam->state) ? revision_draft(state, *exam)
                                        : std::nullopt;
   if (draft) draft->index = newest_text(*exam);
   return draft;

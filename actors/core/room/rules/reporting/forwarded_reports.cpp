@@ -46,7 +46,11 @@ bool is_there(const State& state, const Exam* exam, const FileReport& command) {
 }
 
 /// The text was written for an earlier revision of the request, and is stored without being sent.
-bool was_held(const Exam* exam, const FileReport& command, const Report& text) {
+bool was_held(Level level, const Exam* exam, const FileReport& command, const Report& text) {
+  // A child exam has no revisions, so the held text with that id is a signature.
+  const bool revises_child =
+      exam && exam->parent && std::holds_alternative<ReviseReport>(command.report);
+  if (revises_child && levels::tracks_answers(level)) return false;
   const auto revision = std::visit([](const auto& c) { return c.revision; }, command.report);
   return exam && std::ranges::any_of(exam->held_texts, [&](const Report& held) {
            return held.id == text.id && held.text == text.text && changes_since(*exam, revision);
@@ -84,7 +88,7 @@ Answer on_file_report(Context& ctx, const FileReport& command) {
   const auto is_done = [&] {
     const Exam* exam = ctx.state.exams().find(id);
     return is_there(ctx.state, exam, command) || is_replaced(exam, command) ||
-           was_held(exam, command, late);
+           was_held(ctx.level(), exam, command, late);
   };
   Answer answer;
   if (!is_done()) {
@@ -107,7 +111,7 @@ Answer on_file_report(Context& ctx, const FileReport& command) {
   }
   // That reply may be lost, so an addendum or correction becomes its author's task.
   if (std::holds_alternative<ReviseReport>(command.report) &&
-      was_held(ctx.state.exams().find(id), command, late)) {
+      was_held(ctx.level(), ctx.state.exams().find(id), command, late)) {
     Report& held = *std::ranges::find(ctx.state.edit_exam(id).held_texts, late.id, &Report::id);
     if (held.settled) held.index = ctx.index;  // a review that began meanwhile did not show it
     held.settled = false;

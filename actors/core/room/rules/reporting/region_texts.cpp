@@ -32,17 +32,17 @@ std::string title_of(const Exam& exam, const RegionText& one) {
 
 std::string doctor_name(const State& state, PersonId id) {
   const Person* person = state.directory().person(id);
-  if (!person) return "radiologue absent de l'annuaire";
-  return person->rpps.empty() ? person->name : person->name + " (RPPS " + person->rpps + ')';
+  if (!person) return "radiologue absent de l'annuaire (RPPS inconnu)";
+  return person->name + " (RPPS " + (person->rpps.empty() ? "inconnu" : person->rpps) + ')';
 }
 
 std::string region_section(const State& state, const Exam& exam, const RegionText& region) {
   std::string heading = title_of(exam, region) + std::string(region_reader_label) +
                         doctor_name(state, region.text.author);
   if (region.edited_by) heading += " - RELECTURE : " + doctor_name(state, region.edited_by);
-  if (region.text.kind == ReportKind::preliminary) heading += " - PROVISOIRE";
+  if (region.text.kind == ReportKind::preliminary) heading += provisional_region_label;
   if (has_event(exam, EventKind::procedure_changed, region.text.index))
-    heading += " - RÉDIGÉ AVANT UNE MODIFICATION DE LA DEMANDE";
+    heading += outdated_region_label;
   return heading + '\n' + std::string(without_blank_ends(region.text.text));
 }
 
@@ -146,6 +146,8 @@ std::string distribute_blocks(Exam& exam, ExamId own, const Report& text, bool m
         exam.regions, [&](const RegionText& one) { return title_of(exam, one) == block.title(); });
     if (region != exam.regions.end() && std::ranges::count(handled, region->reading) == 0) {
       handled.push_back(region->reading);
+      // A held correction must not undo a newer one by a colleague.
+      if (may_edit && region->text.index > text.index) continue;
       if (may_edit && text.critical.empty()) region->text.critical.clear();
       if (block.text.empty() || is_copy_of_region(*region, block.text)) continue;
       if (may_edit) {
@@ -227,10 +229,17 @@ RegionText region_text_of(const State& state, const Exam& child, const Report& t
 bool store_region_text(const State& state, Exam& parent, const RegionText& region) {
   collect_earlier_texts(state, parent, region.reading);
   RegionText& slot = region_slot(parent, region.reading);
-  if (region.reading && slot.text.kind == ReportKind::final_) return false;
+  if (region.reading && slot.text.kind == ReportKind::final_ && slot.text.at >= region.text.at)
+    return false;
   slot = region;
   slot.text.text = distribute_blocks(parent, region.reading, region.text, false);
   return true;
+}
+
+bool needs_region_heading(const Exam& exam, PersonId author, std::string_view correction) {
+  const auto is_theirs = [&](const RegionText& one) { return one.text.author == author; };
+  return std::ranges::count_if(exam.regions, is_theirs) > 1 &&
+         region_blocks(correction).size() == 1;
 }
 
 bool has_replaced_region(const Exam& exam, PersonId author, std::string_view correction) {

@@ -6,6 +6,8 @@
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/reports.hpp"
 
+#include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/order_changes.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
 
 namespace vigie::room {
@@ -52,6 +54,27 @@ void deliver_region(Context& ctx, const Exam& child, const Report& text) {
   if (child.purpose != Purpose::region || !levels::joins_regions(ctx.level())) return;
   if (ctx.state.exams().find(child.parent))
     add_region(ctx, ctx.state.edit_exam(child.parent), region_text_of(ctx.state, child, text));
+}
+
+const RegionText* signed_region_of(const Exam& exam, PersonId author) {
+  const auto found = std::ranges::find_if(exam.regions, [&](const RegionText& one) {
+    return one.reading && one.text.author == author && one.text.kind == ReportKind::final_;
+  });
+  return found == exam.regions.end() ? nullptr : &*found;
+}
+
+Answer add_to_region(Context& ctx, Exam& exam, Report addendum, std::uint32_t revision) {
+  if (ctx.written || is_moved(exam)) return keep_late(ctx, exam, std::move(addendum));
+  if (changes_since(exam, revision)) return admit_report(ctx, exam, std::move(addendum), revision);
+  RegionText& region = *std::ranges::find(exam.regions, *signed_region_of(exam, addendum.author));
+  raise_mark(ctx, exam, addendum);
+  if (region.text.text.ends_with("ADDENDUM\n" + addendum.text)) return done_again(exam);
+  append_addendum(region.text, addendum);
+  region.text.index = ctx.index;
+  region.text.at = ctx.at;
+  region.awaits_review = is_supervised(ctx.state, exam, addendum.author);
+  send_preliminary(ctx, exam, whole_report(ctx.state, exam, std::move(addendum)));
+  return done(exam);
 }
 
 void join_regions(Context& ctx, Exam& exam, const Exam& local) {

@@ -36,6 +36,9 @@ bool follows_joined_report(const Context& ctx, const Exam& exam, const Sign& com
   const RegionText* main = main_text(exam);
   if (!main || main->text.author != ctx.by || main->edited_by || ctx.written) return false;
   if (!is_final(exam.state)) return false;
+  // After another exam, the text may be that patient's.
+  const Session* author = ctx.state.sessions().find(ctx.proposal.session);
+  if (!author || author->idle_since > main->text.at || is_reading(ctx.state, author)) return false;
   const Report& newest = exam.reports.back();
   const bool is_completed_by_region =
       newest.kind == ReportKind::final_ && newest.index > main->text.index;
@@ -145,7 +148,10 @@ Answer on_sign(Context& ctx, const Sign& command) {
     Exam& exam = ctx.state.edit_exam(command.exam);
     if (command.countersigns && levels::frees_waiting_author(ctx.level()))
       return countersign(ctx, exam, std::move(report), command);
-    if (follows_joined_report(ctx, exam, command)) report.kind = ReportKind::correction;
+    if (follows_joined_report(ctx, exam, command)) {
+      report.kind = ReportKind::correction;
+      if (report.critical.empty()) report.critical = critical_mark(exam);
+    }
     if (command.seen && admission_of(ctx, exam, report) != Admission::late)
       mark_answers_read(ctx, exam, Role::reader, command.seen);
     return admit_report(ctx, exam, std::move(report), command.revision);
@@ -171,7 +177,15 @@ Refusal check(const Attempt& ctx, const ReviseReport& command) {
     }
     return again;
   }
+  const RegionText* region = ctx.role == Role::reader ? signed_region_of(exam, ctx.by) : nullptr;
+  if (region && is_open(exam) && command.kind == ReportKind::addendum) {
+    const bool fits = region->text.text.size() + command.text.size() <= limits::report_bytes;
+    return fits ? Refusal{} : refuse(Errc::too_large);
+  }
   if (!is_final(exam.state) || exam.parent) return wrong_state(exam);
+  // A withdrawal would also remove the other doctors' findings.
+  if (region && command.kind == ReportKind::withdrawal && exam.reader != ctx.by)
+    return refuse(Errc::not_holder);
   const bool is_head = ctx.role == Role::duty_head;
   if (is_head && command.kind != ReportKind::withdrawal) return refuse(Errc::unauthorised);
   if (!is_head && !is_author(exam, ctx.by)) return refuse(Errc::not_holder);
@@ -180,6 +194,8 @@ Refusal check(const Attempt& ctx, const ReviseReport& command) {
   if (auto no = check_repeated_signature(ctx, exam, command)) return no;
   if (command.kind == ReportKind::correction && has_replaced_region(exam, ctx.by, command.text))
     return refuse(Errc::stale, Why::reviewed_text_changed);
+  if (command.kind == ReportKind::correction && needs_region_heading(exam, ctx.by, command.text))
+    return refuse(Errc::bad_value, Why::heading_needed);
   const auto waiting = std::ranges::count_if(exam.held_texts, [&](const Report& held) {
     return !held.settled && (held.text != command.text || held.kind != command.kind ||
                              held.critical != command.critical);
@@ -199,6 +215,7 @@ Answer on_revise_report(Context& ctx, const ReviseReport& command) {
   const bool keeps_mark = command.kind == ReportKind::correction && !command.drops_critical &&
                           levels::keeps_critical_mark(ctx.level());
   if (keeps_mark && report.critical.empty()) report.critical = critical_mark(exam);
+  if (is_open(exam)) return add_to_region(ctx, exam, std::move(report), command.revision);
   mark_answers_read(ctx, exam, ctx.role, command.seen);
   return admit_report(ctx, exam, std::move(report), command.revision);
 }

@@ -54,8 +54,13 @@ void drop_held_copies(Exam& exam, const Report& sent) {
 /// The doctor is acting on what they heard, and may never open the version that the feed files.
 bool retracts_phoned_finding(const Context& ctx, const Exam& exam, const Report& version) {
   if (!levels::settles_critical_by_call(ctx.level())) return false;
-  const bool removes_mark = version.kind >= ReportKind::correction && version.critical.empty();
-  return removes_mark && !critical_mark(exam).empty() && has_event(exam, EventKind::result_told);
+  const std::string before = critical_mark(exam);
+  const auto is_removed = [&](std::string_view finding) {
+    return std::ranges::count(findings_in(version.critical), finding) == 0;
+  };
+  return version.kind >= ReportKind::correction &&
+         std::ranges::any_of(findings_in(before), is_removed) &&
+         has_event(exam, EventKind::result_told);
 }
 
 }  // namespace

@@ -97,6 +97,48 @@ TEST_F(SplitReport, ASupervisedTextIsReviewedWhicheverRegionItIs) {
   }
 }
 
+TEST_F(SplitReport, AHeldCorrectionDoesNotUndoANewerOne) {
+  start(bruno);
+  ask(bruno, Purpose::region);
+  sign(anne, take(anne), "normal spleen");
+  sign(bruno, exam, "normal head");
+  countersign(take(lea), "normal head");
+  std::string edited = newest().text;
+  edited.replace(edited.find("\nnormal head"), 12, " contusion");  // on the heading's line
+  EXPECT_EQ(revise(bruno, ReportKind::correction, edited).reason.why, Why::awaits_review);
+  revise(anne, ReportKind::correction, "ruptured spleen", "RATE");
+  const ExamId review = take(lea);
+  countersign(review, draft(review).text, draft(review).critical.c_str());
+  EXPECT_TRUE(says(")\ncontusion") && says("ruptured") && !says("normal")) << newest().text;
+  EXPECT_EQ(newest().critical, "RATE");
+}
+
+TEST_F(SplitReport, TheReaderOfTwoRegionsMustSayWhichOneTheyCorrect) {
+  start(anne);
+  for (const Region region : {Region::chest, Region::spine}) {
+    ask(anne, Purpose::region, region);
+    sign(lea, take(lea), "normal");
+  }
+  sign(anne, exam, "normal");
+  EXPECT_EQ(revise(lea, ReportKind::correction, "fracture").reason.why, Why::heading_needed);
+  EXPECT_EQ(revise(lea, ReportKind::correction, newest().text + " but C2").code, Errc::ok);
+}
+
+TEST_F(SplitReport, ARegionsAuthorAddsAFindingAtOnceAndItsRetractionIsPhoned) {
+  start(anne);
+  ask(anne, Purpose::region);
+  sign(lea, take(lea), "normal liver");
+  EXPECT_EQ(revise(lea, ReportKind::addendum, "spleen", "RATE").code, Errc::ok);
+  EXPECT_TRUE(says("normal liver") && says("spleen") && is_due(TaskKind::critical_result));
+  sign(anne, exam, "haematoma", "HED");
+  EXPECT_EQ(newest().critical, "HED ; RATE");
+  night.regulator().say(TellResult{exam, "doctor", ""});
+  EXPECT_EQ(revise(lea, ReportKind::withdrawal, "wrong").code, Errc::not_holder);
+  lea.say(ReviseReport{exam, {++id}, ReportKind::correction, "normal", "", true});
+  EXPECT_EQ(newest().critical, "HED");
+  EXPECT_TRUE(is_due(TaskKind::critical_result));
+}
+
 TEST_F(SplitReport, AnOrdinaryReviewCoversTheWholeText) {
   start(bruno);
   ask(bruno, Purpose::region);
