@@ -88,6 +88,9 @@ void PatientRecords::add_alias(const MemoKey& key, const hl7::Sealed& patient,
     written = old->facts_time.sent;
   std::erase_if(aliases, is_replaced);
   aliases.push_back(std::move(alias));
+  const bool drops_oldest = aliases.size() > limits::memo_payloads_count;
+  if (drops_oldest && has_hazard(history_of(aliases.front()), aliases.front()))
+    memos_.note_lost_hazard(hospital_);
   memos_.put(key, aliases, is_spare ? spare_memo_text : "");
 }
 
