@@ -18,8 +18,9 @@ class Surroundings:
     def __init__(self, story: Story):
         self.story, self._random = story, random.Random("around " + story.order)
         self.messages: dict[str, list[Message]] = {stage: [] for stage in STAGES}
-        self.has_critical_value = self.has_weak_kidneys = self.has_obscure_result = self.has_letter = False
-        if self._random.random() < 0.85:
+        self.has_critical_value = self.has_obscure_result = self.has_letter = False
+        self.has_weak_kidneys = story.at.year - story.patient.birth.year >= 80
+        if self._random.random() < 0.85 or self.has_weak_kidneys:
             self._add_results()
         if self._random.random() < 0.06:
             self._add_letter()
@@ -34,7 +35,6 @@ class Surroundings:
         story, rng = self.story, self._random
         stage = rng.choices(list(RESULT_STAGES), list(RESULT_STAGES.values()))[0]
         results = laboratory.panel(story, rng)
-        self.has_weak_kidneys = story.at.year - story.patient.birth.year >= 80
         kidneys = [hazards.creatinine(story.creatinine, story.hospital.style.creatinine_unit),
                    laboratory.FILTRATION.segment(story, 54 if self.has_weak_kidneys else 78)]
         if self.has_weak_kidneys and story.kind.is_injected:  # after the protocol it would be a danger

@@ -64,8 +64,9 @@ class OrdinaryExam:
         rng = random.Random(self.story.study)
         try:
             if rng.random() < PHONED_SHARE:
+                has_hazard = bool(self.story.patient.hazards or self.laboratory_hazards())
                 yield from self.phoned(is_order_late=rng.random() < 0.5,
-                                       has_number=rng.random() < 0.5 or bool(self.story.patient.hazards))
+                                       has_number=rng.random() < 0.5 or has_hazard)
             else:
                 yield from self.written()
         except (Refused, Trouble) as error:
@@ -189,8 +190,7 @@ class OrdinaryExam:
         changes = [change for change in order.get("changes", [])
                    if not (is_allergy_news and change.startswith("Allergie : non précisé → "))]
         self.fault_if(not self.has_news() and (changes or {"amended"} & set(screen["flags"])), "change badge")
-        warnings = [one for one in order.get("warnings", []) if one["code"] != "document"]
-        self.fault_if(warnings or screen.get("outdated_report"), "warning")
+        self.fault_if(order.get("warnings") or screen.get("outdated_report"), "warning")
         self.fault_if({screen["side"].replace("none", "")} - {self.story.side}, "wrong side")
         self.fault_if("sorbiers" in str(order).lower(), "home address")
 
