@@ -137,6 +137,8 @@ TEST(Sealed, APatientsRecordLeavesTheOrdersStay) {
   record.identity.visit = "V2";
   EXPECT_EQ(after().identity.visit, "V1") << "another stay's";
   record.identity.visit = "V1";
+  EXPECT_EQ(after().pv1, "PV1|1|E") << "a visit number is no account number";
+  record.pid += "|||||||||||||V1";
   EXPECT_EQ(after().pv1, "PV1|1|N") << "its own";
 }
 
