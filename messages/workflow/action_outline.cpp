@@ -54,6 +54,11 @@ bool has_pending_instruction(const Situation& s) {
 
 bool has_wait(const Situation& s) { return !s.exam.waits.empty(); }
 
+/// Before the final report, only the author of a signed region can revise (T59).
+bool has_text_to_revise(const Situation& s) {
+  return is_final(s.exam.state) || s.checked(replies::ActionName::revise_report);
+}
+
 std::vector<Outline> outlines() {
   using A = replies::ActionName;
   using enum ExamState;
@@ -115,7 +120,7 @@ std::vector<Outline> outlines() {
        {{by(regulator, head), in(ready, offered) | in_hand | reported},
         {by(reader), in_hand | reported},
         {by(requester), reported}}},
-      {A::revise_report, {{by(reader, head), reported}}},
+      {A::revise_report, {{by(reader), open | reported}, {by(head), reported}}, has_text_to_revise},
       {A::claim, {{by(regulator, assistant), before_protocol}}},
       {A::release_claim, {{by(regulator, assistant), in(in_regulation)}}},
       {A::ask_info, {{by(regulator, assistant), in(in_regulation)}}},
@@ -213,6 +218,7 @@ std::vector<std::string> allowed_commands(Situation s, Set<Role> roles) {
         commands.insert(row.command);
     }
   }
+  if (s.checked(revise_report)) commands.insert(CommandNumber::revise_report);
   std::vector<std::string> names;
   for (const CommandNumber command : commands) names.push_back(command_name(command));
   if (!s.exam.tasks.empty()) names.push_back(command_name(CommandNumber::close_task));

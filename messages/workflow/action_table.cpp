@@ -93,6 +93,11 @@ Json shown_instructions(const Situation& s) {
 Json shown_result(const Situation& s) {
   return s.exam.result_index ? Json{{"seen", s.exam.result_index.value}} : Json::object();
 }
+Json shown_for_tasks(const Situation& s) {
+  Json shown = shown_revision(s);
+  if (s.exam.has(TaskKind::unread_answer)) shown.update(shown_result(s));
+  return shown;
+}
 Json shown_protocol(const Situation& s) { return {{"version", s.details->protocol_version}}; }
 Json shown_images(const Situation& s) { return {{"images", s.details->images}}; }
 
@@ -233,7 +238,7 @@ std::vector<ActionDefinition> action_rows() {
                   "reporter l'alerte d'un retard dont la cause est connue ; "
                   "voir N nomme les attentes"}}},
     {.name = A::close_task, .command = C::close_task,
-     .shown = shown_revision, .fields = {choice("task", task_options), reason},
+     .shown = shown_for_tasks, .fields = {choice("task", task_options), reason},
      .console = {{"fait", "N TACHE COMMENT", "une tâche est faite", {}, by(Role::support)}}},
     {.name = A::ask_read, .command = C::ask_read,
      .fields = {choice("purpose", purposes),

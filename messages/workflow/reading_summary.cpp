@@ -5,6 +5,7 @@
 
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/support/text.hpp"
+#include "messages/workflow/birth_date.hpp"
 #include "messages/workflow/exam_name.hpp"
 #include "messages/workflow/labels.hpp"
 #include "messages/workflow/order_view.hpp"
@@ -25,8 +26,11 @@ class ReadingSummary {
     const hl7::Sealed payload = hl7::unsealed(exam.sealed);
     const hl7::Identity& who = payload.identity;
     const std::string usual = who.usual_name == who.birth_name ? "" : who.usual_name;
-    add("Patient", listed({spaced({who.birth_name, usual, who.given}), who.birth_date, who.sex,
-                           who.ipp, who.ins}));
+    add("Patient",
+        listed({spaced({who.birth_name, usual, who.given}),
+                birth_and_age(who.birth_date, exam.received_at), who.sex, who.ipp, who.ins}));
+    if (emphasis_of(Group::age, name_of(exam.age_class)) != Emphasis::none)
+      add("WARNING", named(Group::age, name_of(exam.age_class)));
     add("Requester", listed({spaced({payload.requester.family, payload.requester.given}),
                              exam.establishment, exam.callback_phone}));
     for (const std::string& flag : exam.flags) {
@@ -125,6 +129,16 @@ class ReadingSummary {
   }
   static std::string listed(std::vector<std::string> parts) {
     return support::join_filled(std::move(parts), ", ");
+  }
+  /// "born 2023-01-01, age 4". The age is on the day of the order.
+  static std::string birth_and_age(std::string date, UtcTime ordered) {
+    if (date.empty()) return {};
+    if (date.size() >= 8 && date.find_first_not_of("0123456789") >= 8)
+      date = date.substr(0, 4) + '-' + date.substr(4, 2) + '-' + date.substr(6, 2);
+    const auto birth = read_birth_date(date, ordered, english);
+    const int years = birth ? birth->years.value_or(-1) : -1;
+    if (years < 0) return "born " + date;
+    return "born " + date + ", age " + (years == 0 ? "under 1" : std::to_string(years));
   }
   static std::string prior_line(const replies::PriorStudy& study) {
     return listed({study.date, std::string(name_of(study.modality)), study.description});

@@ -126,9 +126,11 @@ void ReaderOutbox::take_answer(const OutgoingPtr& text, Answer answer) {
     answer.reason.why = Why::report_kept;
   text->answer = answer;
   on_answer_(*text);
+  const bool is_taken = answer.code == Errc::ok || answer.code == Errc::kept ||
+                        answer.reason.why == Why::kept_preliminary;
   // This text replaces a stored preliminary one, which must not be sent again after it.
   for (const OutgoingPtr& older : std::vector(pending_)) {
-    if (older == text || (answer.code != Errc::ok && answer.code != Errc::kept)) break;
+    if (older == text || !is_taken) break;
     if (!older->answer || !holds_any<Preliminary>(older->command)) continue;
     if (exam_of(older->command) != exam_of(text->command)) continue;
     texts_.on_accepted(older->command);

@@ -148,8 +148,10 @@ void try_reports(Trial& t) {
   const Admission admission = room::admission_of(t.ctx, t.exam, signature);
   if (admission == Admission::sent || (admission == Admission::waits && is_in_hand(t.exam.state)))
     t.add(sign, Sign{t.id, t.exam.epoch, {unused_id}, typed});
-  for (const auto kind : {ReportKind::addendum, ReportKind::correction, ReportKind::withdrawal})
-    t.add(revise_report, name_of(kind), ReviseReport{t.id, {unused_id}, kind, typed});
+  for (const auto kind : {ReportKind::addendum, ReportKind::correction, ReportKind::withdrawal}) {
+    if (t.passes(ReviseReport{t.id, {unused_id}, kind, typed}, Why::heading_needed))
+      t.offer(revise_report, name_of(kind));
+  }
   for (const Report& late : t.exam.reports) {
     if (late.kind == ReportKind::late && room::admission_of(t.ctx, t.exam, late) == Admission::sent)
       t.add(adopt_late, std::to_string(late.id.value), SettleLate{t.id, late.id, true});

@@ -179,6 +179,7 @@ void Console::show(const replies::ExamDetail& exam) {
        exam_text(exam, Language::french) + (exam_details.empty() ? "" : '\n' + exam_details));
   note_printed(exam);
   note_result(exam);
+  note_answers(exam);
   on_shown(exam);
 }
 

@@ -389,6 +389,8 @@ void Console::execute(client::Session& session, Result<Command> typed,
   const auto* closing = command_as<CloseTask>(typed);
   if (closing && closing->task == TaskKind::call_technologist && is_interactive())
     return record_call(session, {closing->exam, closing->reason}, then);
+  if (closing && closing->task == TaskKind::unread_answer)
+    std::get<CloseTask>(*typed).seen = printed_answers_[closing->exam];
   if (const auto* call = command_as<TellResult>(typed)) return tell_result(session, *call, then);
   const auto* revision = typed ? std::get_if<ReviseReport>(&*typed) : nullptr;
   if (typed && revision && typing_) {

@@ -149,6 +149,8 @@ class Console : public Worker {
   void note_printed(const replies::ExamRow& exam, Role addressee = Role::none);
   /// Likewise a result to phone.
   void note_result(const replies::ExamRow& exam);
+  /// The colleagues' answers on this exam have been printed.
+  void note_answers(const replies::ExamDetail& exam);
   /// Records that a person has displayed them with `voir`.
   void open_instructions(const replies::ExamDetail& exam, Role addressee);
   /// `vu`. @return False if they were only printed, and the user must type it again.
@@ -222,6 +224,7 @@ class Console : public Worker {
   };
   std::map<ExamId, PrintedInstructions> printed_instructions_;
   std::map<ExamId, LogIndex> printed_results_;  ///< for TellResult::seen
+  std::map<ExamId, LogIndex> printed_answers_;  ///< for CloseTask::seen
   std::optional<DueWaits> waits_;
   BootTime ask_waits_at_, waits_rest_until_;
   bool is_asking_waits_ = false;

@@ -172,6 +172,11 @@ void Console::note_result(const replies::ExamRow& exam) {
   if (awaits_call) printed_results_.try_emplace(exam.id, exam.result_index);
 }
 
+void Console::note_answers(const replies::ExamDetail& exam) {
+  // To the room, 0 means every answer.
+  if (!exam.opinions.empty()) printed_answers_[exam.id] = std::max(exam.result_index, LogIndex{1});
+}
+
 void Console::tell_result(client::Session& session, TellResult call,
                           const std::function<void(bool)>& then) {
   if (const auto printed = printed_results_.find(call.exam); printed != printed_results_.end())

@@ -33,6 +33,7 @@ void ReaderConsole::print_opinions(const replies::ExamDetail& exam) {
     if (exam.has(TaskKind::unsent_revision) && &opinion == &exam.opinions.back())
       news_.list_tasks();
   }
+  note_answers(exam);
   print_countersigned(exam);
 }
 
@@ -93,15 +94,20 @@ void ReaderConsole::begin_countersign(const TypedLine& line, Mark mark) {
   std::string critical = critical_of(number, typed.text, typed.code);
   if (critical.empty()) critical = draft.critical;
   if (mark == Mark::removed) critical.clear();
-  const auto send = [this, hand = *current_exam_, critical, index = draft.index](
-                        const std::string& text, const auto& callback) {
-    sign(still(hand), text, critical, callback, index);
+  const auto send = [this, hand = *current_exam_, critical, draft](const std::string& text,
+                                                                   const auto& callback) {
+    // The author's unchanged text is not worth a draft, which would hide their next version.
+    const bool is_authors = text == draft.text && critical == draft.critical;
+    const auto answered = [callback, is_authors](bool done) { callback(done || is_authors); };
+    sign(still(hand), text, critical, answered, draft.index);
   };
   Errand errand{number,
                 fmt::format("{}{} de {} à contresigner", report_said(name_of(draft.kind)),
                             critical_mark(critical), watched.parent),
                 send, critical, "contresigner"};
   errand.drops_critical = mark == Mark::removed;
+  errand.basis = draft.index.value;
+  errand.ignores_draft = is_unchanged;
   if (!is_unchanged || is_interactive()) return write(errand, is_unchanged ? "" : typed.text);
   watched.revision = watched.order.revision;
   send_from_pipe(errand, draft.text, [](bool) {});

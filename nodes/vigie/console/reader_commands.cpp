@@ -137,7 +137,8 @@ void ReaderConsole::begin_report(const TypedLine& line, ReportKind kind, bool is
   const std::string held = is_live ? std::string() : news_.only_held();
   const Critical typed =
       is_critical ? critical_in(line.rest, is_interactive()) : Critical{{}, line.rest};
-  const bool has_exam = current_exam_ ? current_exam_->accepted : !held.empty();
+  const bool has_exam =
+      current_exam_ ? current_exam_->accepted || current_exam_->is_chosen : !held.empty();
   const bool may_repeat = kind == ReportKind::final_ && !is_interactive() && !submissions_.empty();
   if (may_repeat && !has_exam) return write_again(line, typed.text, typed.code);
   if (!current_exam_ && held.empty()) return defer_or_refuse(line);

@@ -38,6 +38,7 @@ Draft joined(const Draft& before, Draft now) {
   if (is_blank(now.text)) return before;
   const bool has_both = now.text.find(before.text) != std::string::npos;
   if (!has_both) now.text = before.text + '\n' + now.text;
+  if (!has_both && before.basis != now.basis) now.basis = 0;
   stay_critical(before, now);
   return now;
 }
@@ -65,12 +66,13 @@ void TextEntry::print_saved_draft(const std::string& exam) const {
 
 void TextEntry::begin(Errand errand, const std::string& begun, const std::string& pasted) {
   errand_ = std::move(errand);
+  basis_ = errand_.basis;
   text_ = begun + without_last_end(plain(pasted));
   has_lines_ = !begun.empty() || !pasted.empty();
   is_resumed_ = false;
   if (!confirms_ && has_lines_) return send();
   stage_ = Stage::gathering;
-  if (!has_lines_ && resumes()) return prepare();
+  if (!has_lines_ && !errand_.ignores_draft && resumes()) return prepare();
   prepare();
   if (stage_ != Stage::gathering) return;  // the errand had a text to start from
   save();
@@ -83,13 +85,15 @@ bool TextEntry::resumes() {
   Draft before;
   if (const auto stored_draft = stored_.find(errand_.exam); stored_draft != stored_.end()) {
     before = stored_draft->second;
-    is_resumed_ = true;
   } else {
     for (const auto& [number, sent] : sent_) {
       if (sent.exam == errand_.exam) before = sent.draft;
     }
   }
   if (before.text.empty()) return false;
+  if (!confirms_ && before.basis != errand_.basis) return false;  // a pipe cannot confirm a doubt
+  is_resumed_ = stored_.contains(errand_.exam);
+  basis_ = before.basis;
   text_ = before.text;
   has_lines_ = true;
   finish();
@@ -99,6 +103,7 @@ bool TextEntry::resumes() {
 
 void TextEntry::begin_whole(Errand errand, const std::string& text) {
   errand_ = std::move(errand);
+  basis_ = errand_.basis;
   text_ = text;
   has_lines_ = true;
   is_resumed_ = false;
@@ -226,7 +231,7 @@ std::string TextEntry::kept_critical(const std::string& exam) const {
 }
 
 Draft TextEntry::to_keep() const {
-  Draft draft{errand_.what, text_, errand_.critical, errand_.word};
+  Draft draft{errand_.what, text_, errand_.critical, errand_.word, basis_};
   const auto stored_draft = stored_.find(errand_.exam);
   if (stored_draft == stored_.end()) return draft;
   if (!is_resumed_ || is_blank(text_)) return joined(stored_draft->second, std::move(draft));
@@ -302,10 +307,16 @@ std::string TextEntry::fault() const {
 }
 
 Review TextEntry::review() const {
-  if (errand_.review) return errand_.review(text_);
-  Review as_typed;
-  as_typed.text = text_;
-  return as_typed;
+  Review out;
+  out.text = text_;
+  if (errand_.review) out = errand_.review(text_);
+  if (basis_ == errand_.basis) return out;
+  out.doubts.push_back(
+      {"other_draft", errand_.basis == 0
+                          ? "ce brouillon était à contresigner"
+                          : "ce brouillon ne part peut-être pas du texte à relire actuel (pour "
+                            "celui-ci : non, puis contresigner --tel-quel)"});
+  return out;
 }
 
 void TextEntry::show() {
@@ -330,7 +341,7 @@ void TextEntry::send() {
                      (is_resumed_ || text_.find(stored_draft->second.text) != std::string::npos);
   if (is_it) stored_.erase(stored_draft);  // else it is another text, which stays
   const std::uint64_t number = ++last_sent_;
-  sent_[number] = {errand_.exam, {errand_.what, text_, errand_.critical, errand_.word}};
+  sent_[number] = {errand_.exam, {errand_.what, text_, errand_.critical, errand_.word, basis_}};
   save();
   const Errand errand = errand_;
   errand.send(text_, [this, number](bool done) { answered(number, done); });

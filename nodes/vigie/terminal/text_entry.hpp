@@ -45,14 +45,17 @@ struct Errand {
   using Prepared = std::function<void(const std::string& start)>;
   std::function<void(const Prepared& prepared)> prepare{};
   bool drops_critical = false;  ///< a correction that removes its report's critical mark
+  std::uint64_t basis = 0;      ///< index of the text under review that it replaces; 0: none
+  bool ignores_draft = false;   ///< it starts from prepare()'s text even if a draft is stored
 };
 
 /// What somebody wrote and no centre is known to have.
 struct Draft {
   std::string what;  ///< as it was begun
   std::string text;
-  std::string critical;  ///< as in Errand
-  std::string word;      ///< as in Errand
+  std::string critical;     ///< as in Errand
+  std::string word;         ///< as in Errand
+  std::uint64_t basis = 0;  ///< as in Errand; not saved, so a restart raises a doubt
 };
 using Drafts = std::map<std::string, Draft>;  ///< by exam
 
@@ -140,6 +143,7 @@ class TextEntry {
   Stage stage_ = Stage::none;
   Errand errand_;
   std::string text_;
+  std::uint64_t basis_ = 0;  ///< of text_; a resumed draft keeps its own
   Review shown_;
   std::uint64_t errands_ = 0;  ///< begun so far: tells a late prepared() from a current one
   bool has_lines_ = false;     ///< what is added is a line after those of text_

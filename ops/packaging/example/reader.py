@@ -26,6 +26,8 @@ def read(exam: vigie.Assignment) -> None:
         ask(exam, "seen")
         return exam.acknowledge(change)
     print(details := exam.details())
+    if exam.unsent_text:
+        print("Your earlier text:", exam.unsent_text, sep="\n")
     # Whatever was typed before this answer is discarded: it may be another patient's.
     _, word, _ = ask(exam, "countersign", "answer") if details.draft else ask(exam, "report")
     draft = details.draft if word == "countersign" else None

@@ -142,6 +142,18 @@ def test_the_senior_edits_and_countersigns(ris: Ris, staff: Staff, page: Page) -
     page.sees("[data-region=corrected]", "a changé", "Aucune anomalie", "Lame", picture="senior-changes")
 
 
+def test_a_region_gets_an_addendum_before_the_report_is_final(ris: Ris, staff: Staff, page: Page) -> None:
+    exam = scanned(ris, staff, "MOREL")
+    staff.start_reading(SENIOR, exam)
+    staff.do(SENIOR, "ask_read", exam, purpose="region", region="abdomen_pelvis", question="Et la rate ?")
+    read_last_child(staff, COLLEAGUE, exam, "Rate intacte.")
+    page.become(COLLEAGUE)
+    page.press(staff.exam(exam)["children"][0], "Examen d’origine", "Compléter")
+    page.browser.driver.switch_to.active_element.send_keys("Contusion du foie.")
+    page.press("Relire", "Signer et envoyer")
+    assert "INCOMPLET" in ris.wait_for(exam, "Contusion du foie")
+
+
 def test_an_answer_returns_the_report_to_its_author(ris: Ris, staff: Staff, page: Page) -> None:
     exam, following = scanned(ris, staff, "NOEL"), scanned(ris, staff, "OLIVIER")
     page.become(RESIDENT)

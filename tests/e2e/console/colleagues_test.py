@@ -88,6 +88,8 @@ def test_both_readers_of_a_childs_split_exam_reach_the_hospital(ris: Ris, consol
     assert "INCOMPLET" in ris.wait_for(exam, "Rate rompue")
     requester.sees(f"{exam} : RÉSULTAT CRITIQUE")
     first.sees("RÉSULTAT CRITIQUE : Rate rompue.")
+    write(second, f"completer {exam} Reins intacts.", f"{exam} : addendum")
+    assert "INCOMPLET" in ris.wait_for(exam, "Reins intacts")
     write(first, "signer Cerveau intact.", "compte rendu signé")
     assert "Rate rompue" in ris.wait_for(exam, "Cerveau intact")
     enter(second, f"dire {exam} Dr Blanc il opère", "vous êtes libre")
@@ -126,6 +128,36 @@ def test_a_held_critical_addendum_is_announced_then_countersigned(ris: Ris, cons
     resident.sees("contresigné votre texte tel quel", at)
     enter(resident, f"completer {exam}", "tapez-le")  # its draft is gone
     assert versions(ris, exam) == [NORMAL, BLEED]
+
+
+def test_a_draft_never_passes_for_the_text_under_review(ris: Ris, console: OpenConsole) -> None:
+    exam, resident = submitted(ris, console, f"signer {NORMAL}")
+    senior = review(console(SENIOR, "read"), ris, exam)
+    enter(senior, "contresigner Aucune anomalie visible sur cet examen.", "termine | ")
+    enter(senior, ".", "oui / non")
+    write(resident, f"tardif {exam} {BLEED}", "ENVOYÉ COMME PRÉLIMINAIRE")
+    enter(senior, "oui", BLEED)
+    for word in ("contresigner", "signer", "contresigner"):
+        enter(senior, word, "ATTENTION : ce brouillon")
+        enter(senior, "oui", "rien n'est envoyé : ce brouillon")
+        enter(senior, "non", "le texte est gardé")
+    enter(senior, "contresigner --tel-quel", "oui / non")
+    enter(senior, "oui", "compte rendu signé")
+    assert versions(ris, exam) == [BLEED]
+
+
+def test_closing_the_task_leaves_an_answer_that_was_not_shown(ris: Ris, console: OpenConsole) -> None:
+    exam = scanned(ris)
+    write(read(console(COLLEAGUE, "read"), exam), f"signer {NORMAL}", "compte rendu signé")
+    colleague, regulator = console(SENIOR, "read"), console(REGULATOR, "regulate")
+    for answer in ("Même avis.", BLEED):
+        enter(regulator, f"second {exam} un doute", "demandée")
+        enter(regulator, f"voir {exam}", f"| {NORMAL}")
+        write(read(colleague, newest_child(ris, exam)), f"signer {answer}", "compte rendu signé")
+    enter(regulator, f"fait {exam} avis-non-lu lu", f"{exam} : tâche")
+    left = details(ris, exam)
+    assert [one["text"] for one in left["opinions"] if one.get("unread_by")] == [BLEED]
+    assert "unread_answer" in [one["task"] for one in left["tasks"]]
 
 
 def test_a_plain_review_returns_the_exam_and_is_quoted(ris: Ris, console: OpenConsole) -> None:
@@ -181,6 +213,20 @@ def test_a_program_that_signs_again_never_signs_the_next_exam(ris: Ris, program:
     assert (versions(ris, exam), details(ris, following)["reports"]) == ([BLEED], [])
     resident.type(f"signer {NORMAL}")
     resident.hears("submitted", exam=following)
+
+
+def test_a_text_right_after_accepter_is_not_for_an_earlier_exam(ris: Ris, program: OpenProgram) -> None:
+    exam, resident = scanned(ris), program(RESIDENT, at_once=False)
+    resident.hears("offered", exam=exam)
+    resident.type("accepter")
+    resident.hears("reading", exam=exam)
+    resident.type(f"signer {NORMAL}")
+    resident.hears("submitted", exam=exam)
+    following = scanned(ris)
+    resident.hears("offered", exam=following)
+    resident.type(f"accepter\nsigner {NORMAL}")
+    wait_until("an answer about the new exam", lambda: resident.seen("submitted", exam=following)
+               or resident.seen("usage", text="signer : acceptez-le d'abord (accepter)"))
 
 
 def test_a_program_without_offers_keeps_its_exam_until_the_review(ris: Ris, program: OpenProgram) -> None:

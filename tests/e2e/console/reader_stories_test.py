@@ -1,4 +1,5 @@
 """Collegial reading, the outbox and the examples, through the C++ and the Python Reader."""
+import re
 from datetime import timedelta
 
 import pytest
@@ -60,7 +61,9 @@ def versions(staff, exam):
 def test_both_regions_of_an_injured_child_reach_the_hospital(language, workstations, scanned, staff, ris):
     exam = scanned("TDM corps entier", "POLYTRAUMA v4", age=14)
     first = workstations.start(language, SENIOR)
-    assert exam in take(first)
+    shown = take(first)
+    assert exam in shown and "WARNING: CHILD" in shown
+    assert re.search(r"born \d{4}-\d\d-\d\d, age 1[34],", shown)
     first.answers("ask_region Prends le ventre")
     second = workstations.start(language, COLLEAGUE)
     assert "Prends le ventre" in take(second)
@@ -193,6 +196,18 @@ def test_an_example_signs_pasted_lines_only_for_their_exam(language, workstation
         senior.prints(r"Signed\.")
     assert versions(staff, first) == [(NAMES[SENIOR], text)]
     assert versions(staff, second) == [(NAMES[SENIOR], NORMAL)]
+
+
+@in_both
+def test_an_example_shows_the_earlier_text_of_a_returned_exam(language, workstations, scanned):
+    exam = scanned()
+    example = workstations.start(language, RESIDENT, "example")
+    example.type(f"report {exam}\n{NORMAL}\nend {exam}\nsign {exam}")
+    example.prints("preliminary")
+    senior = workstations.start(language, SENIOR)
+    take(senior)
+    senior.answers("sign " + BLEED)
+    example.prints("Your earlier text:\n" + NORMAL)
 
 
 def test_the_page_and_the_libraries_show_and_ask_the_same(workstations, scanned, staff, board, browser):

@@ -186,7 +186,7 @@ export type ReadBack = {
   /** It differs from the text as typed. */
   altered: boolean;
   /** What the author should confirm. Ignore `critical_lost` if the new text stays critical. */
-  warnings: Array<"opposite_side" | "sides_differ" | "normal_conclusion" | "empty_conclusion" | "unfilled_field" | "unread_message" | "critical_lost" | "cancel_asked" | "colleague_answer" | "region_unread" | "replaces_report">;
+  warnings: Array<"opposite_side" | "sides_differ" | "normal_conclusion" | "empty_conclusion" | "unfilled_field" | "unread_message" | "critical_lost" | "cancel_asked" | "colleague_answer" | "region_unread" | "replaces_report" | "in_progress">;
   /** Each warning in words. */
   questions?: { [key: string]: string };
   /** The critical finding of the text that a correction or a countersignature replaces. */
@@ -1636,6 +1636,8 @@ export type CloseTask = {
   revision?: number;
   /** For the task `identity`, from level 12 on: the exam takes the identity that its warning names. Otherwise it keeps its patient. */
   same_patient?: boolean;
+  /** For `unread_answer`: the exam's `result_index` as it was shown. A newer answer keeps its task. 0: all. */
+  seen?: string;
 };
 
 /** Something that a person must do about an exam. */

@@ -53,6 +53,11 @@ export function personalKey(name: string) {
   return `${name}.${login.person}`;
 }
 
+/** Whether the user wrote this text. An older node does not say, and its reports have one author. */
+export function isOwnText({author_id}: {author_id?: number}) {
+  return !author_id || String(author_id) === login.person;
+}
+
 /** A path for call(), which sends the stated reason in a header, because proxies log URLs. */
 export function withReason(path: string, reason?: string) {
   return reason ? `${path}#${encodeURIComponent(reason)}` : path;

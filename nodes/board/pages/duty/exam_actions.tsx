@@ -129,7 +129,8 @@ export function openTaskClosing(view: DutyView, row: Row, {task}: Task) {
     fields: [reasonField()],
     confirm,
     run: async ({reason}) => {
-      const {why} = await now.send('close_task', {exam: row.exam, task, reason, revision: row.revision});
+      const shown = {revision: row.revision, seen: row.result_index};
+      const {why} = await now.send('close_task', {exam: row.exam, task, reason, ...shown});
       // A room below level 11 only closes the task.
       if (task === 'new_report' && why !== 'reading_continues') throw new Error(tr('duty_not_restarted'));
     },

@@ -4,7 +4,7 @@ import {useState, type ReactNode} from 'react';
 
 import {actionOf, answered, offers} from '../actions/actions';
 import {tr} from '../common/labels';
-import {command} from '../common/link';
+import {command, isOwnText} from '../common/link';
 import {dayAndTime} from '../common/time';
 import type {Exam, Report} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
@@ -108,7 +108,7 @@ export function Texts({exam, link, onDone, isReadOnly, reason}: TextsProps) {
         .reverse()
         .map((report) => (
           <OneText key={report.report + report.kind} exam={exam} report={report} reason={reason}>
-            {mayResend && report.held && !report.settled && (
+            {mayResend && report.held && !report.settled && isOwnText(report) && (
               <Resend exam={exam} link={link} onDone={onDone} held={report} />
             )}
             {maySettle && report.kind === 'late' && !report.settled && !report.held && (

@@ -6,7 +6,7 @@ import {actionOf} from '../actions/actions';
 import {AskText, reasonBytes} from '../actions/form_dialog';
 import {submitKey, useKeys} from '../common/keys';
 import {tr} from '../common/labels';
-import {command, randomId, type Link, type Refused} from '../common/link';
+import {command, isOwnText, randomId, type Link, type Refused} from '../common/link';
 import {clock, dateText} from '../common/time';
 import type {Exam, Report} from '../common/types';
 import {Button, excessBytes, Field} from '../design/controls';
@@ -120,7 +120,7 @@ export function Revision({exam, link, onDone, kind, onClose}: RevisionProps & {k
   const newest = versionsOf(exam).length;
   const draft = useDraft(exam.exam, kind, '');
   useForgetSigned(draft, exam);
-  const held = exam.reports.filter((one) => one.held_as === kind && !one.settled).pop();
+  const held = exam.reports.filter((one) => one.held_as === kind && !one.settled && isOwnText(one)).pop();
   const heldBasis = held && versionsOf(exam).filter((one) => one.index < held.index).length;
   const {text = held?.text ?? start, basis = heldBasis ?? newest} = draft.source.content || {};
   const edit = (typed: string) =>

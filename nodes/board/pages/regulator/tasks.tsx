@@ -77,6 +77,7 @@ export function CloseTask({screen, todo: {row, task}, onDone, label, text, isSma
           task: task.task,
           reason,
           revision: row.revision,
+          seen: row.result_index,
         }).then(onDone)
       }>
       <ExamBrief link={link} row={row} />

@@ -164,7 +164,7 @@ class Outbox:
             text.reply = reply
             if not text.waiting_calls:
                 self.notices.add_reply(text.fields, reply)
-            if reply["code"] in ("ok", "kept"):
+            if reply["code"] in ("ok", "kept") or reply.get("why") == "kept_preliminary":
                 self._drop_replaced_by(text)
             if reply["code"] != "kept":
                 self._remove(text, text.is_forwarded)

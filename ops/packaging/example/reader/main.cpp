@@ -44,6 +44,7 @@ static void read_exam(client::Assignment& exam) {
   if (change.kind == Outcome::changed && ask(number, {"seen"}).word == "seen")
     exam.acknowledge(change);
   if (change.kind != Outcome::done) return;
+  if (!exam.unsent_text().empty()) say("Your earlier text:\n" + exam.unsent_text());
   // Whatever was typed before this answer is discarded: it may be another patient's.
   const bool replaces =
       (draft ? ask(number, {"countersign", "answer"}) : ask(number, {"report"})).word ==

@@ -259,6 +259,30 @@ TEST(Actions, TheAuthorOfARegionOrOfACountersignedDraftCanReviseAndPhone) {
   }
 }
 
+TEST(Actions, TheAuthorOfTwoRegionsCanAddAtOnceAndCorrectTheFinalReport) {
+  Night night;
+  Actor &anne = night.read(p_anne), &bruno = night.read(p_bruno);
+  const ExamId exam = night.being_read("1", anne);
+  std::uint64_t report = 1;
+  for (const Region region : {Region::chest, Region::spine}) {
+    anne.say(AskRead{exam, Purpose::region, {}, region, p_bruno, false, "?"});
+    const ExamId child = night.exam(exam).children.back();
+    bruno.free();
+    ASSERT_EQ(bruno.accept_offer(child).code, Errc::ok);
+    ASSERT_EQ(bruno.sign(child, ++report).code, Errc::ok);
+  }
+  const auto kinds = [&] {
+    const auto shown = details_for(night.room, night.exam(exam), {p_bruno, Role::reader});
+    EXPECT_EQ(std::ranges::count(*shown.allows, "revise_report"), 1);
+    const Action* action = find_action(shown, ActionName::revise_report);
+    return action ? *action->fields[0].options : Names{};
+  };
+  EXPECT_EQ(kinds(), Names{"addendum"});
+  expect_offered(night, exam, {p_anne, Role::reader}, ActionName::revise_report, false);
+  ASSERT_EQ(anne.sign(exam, 1).code, Errc::ok);
+  EXPECT_EQ(kinds(), (Names{"addendum", "correction"}));
+}
+
 TEST(Actions, AReaderWhoHasLostAnExamCanStillRecordACall) {
   Night night;
   const ExamId exam = night.being_read("1", night.read(p_anne));
