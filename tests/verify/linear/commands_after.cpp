@@ -199,13 +199,15 @@ void Commands::operator()(const ReviseReport& c) {
     if (!exam->reports.contains(c.report) && (!seen || seen->code == E::ok)) m.blur(c.exam, *exam);
     return;
   }
+  // T59: the reply depends on the regions' texts and authors, which the model does not follow.
+  if (exam->is_split && exam->has_text_of(who())) {
+    may(true, {E::wrong_state, E::not_holder, E::stale, E::bad_value, E::limit_reached});
+    return m.blur(c.exam, *exam);
+  }
   state(*exam, signed_off, {E::wrong_state});
   must(!exam->parent, {E::wrong_state}, "wrong_answer", "a child's report is its parent's");
   if (role() == Role::duty_head) {
     must(c.kind == ReportKind::withdrawal, {E::unauthorised});
-  } else if (exam->is_split && exam->has_text_of(who()) && !exam->signers.contains(who())) {
-    may(true, {E::not_holder});  // unless that text is a region
-    if (!seen) return m.blur(c.exam, *exam);
   } else if (m.sharp_) {
     must(exam->signers.contains(who()), {E::not_holder}, "wrong_answer", "he is not its author");
   } else {

@@ -348,6 +348,9 @@ void Commands::operator()(const Sign& c) {
   const bool may_repeat = exam->is_split && (exam->may & ~over) == 0 && exam->has_text_of(who);
   if (may_repeat && !seen) return m.blur(c.exam, *exam);
   if (may_repeat && seen->code == E::ok && seen->duplicate) return;
+  // Another text by the exam's own reader can be a correction (T59).
+  if (may_repeat && seen->code == E::ok && exam->signers.contains(who))
+    return m.blur(c.exam, *exam);
   may(m.submitted_.contains(c.exam), {E::not_holder});  // its author has another exam
   const States open = waits | his_to_read;
   exam->authors[c.report] = who;

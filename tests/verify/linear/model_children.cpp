@@ -95,12 +95,18 @@ void Model::share_text(const Proposal& p) {
       if (exam.children_maybe) share_with(id, exam);
     }
   }
-  if (text.countersigns) blur(text.exam, *reading);
+  if (!text.countersigns) return;
+  blur(text.exam, *reading);
+  for (auto& [id, one] : sessions_) {  // the author's next exam is an offer
+    if (one.accept == AcceptMode::automatic) one.accept.reset();
+  }
 }
 
 void Model::submit_report(ExamId id, Exam& exam) {
   if (level_ < Level{12}) return;
   if (!exam.is(ExamState::preliminary) || !exam.holder) return blur(id, exam);
+  // A reader who accepts exams automatically is freed only by their next SetReader.
+  if (sessions_[exam.holder].accept != AcceptMode::manual) return blur(id, exam);
   sessions_[exam.holder].hand.erase(id);
   submitted_.insert(id);
 }

@@ -81,14 +81,16 @@ void submit_report(Context& ctx, Exam& exam) {
   if (!awaits_colleague(ctx, exam)) return;
   if (is_submitted(exam)) {
     exam.submission = {ctx.index};
-  } else if (!accepts_at_once(ctx.state, exam)) {
+  } else if (accepts_at_once(ctx.state, exam)) {
+    exam.submission.needs_author = true;  // to ask for another exam
+  } else {
     free_author(ctx, exam, ctx.index);
   }
 }
 
 void submit_on_request(Context& ctx, const Session& reader) {
   const Exam* exam = ctx.state.exams().find(reader.exam);
-  if (!exam || !awaits_colleague(ctx, *exam) || !accepts_at_once(ctx.state, *exam)) return;
+  if (!exam || !exam->submission.needs_author || !awaits_colleague(ctx, *exam)) return;
   const RegionText* main = main_text(*exam);
   free_author(ctx, ctx.state.edit_exam(exam->id), main ? main->text.index : ctx.index);
 }
@@ -99,7 +101,11 @@ bool accepts_at_once(const State& state, const Exam& exam) {
 }
 
 void advance_submission(Context& ctx, Exam& exam) {
-  if (!is_submitted(exam) || has_open_mandatory(ctx.state, exam)) return;
+  if (exam.submission == Submission{} || has_open_mandatory(ctx.state, exam)) return;
+  if (!is_submitted(exam)) {
+    exam.submission = {};  // its reader still has it
+    return;
+  }
   if (must_sign_again(exam)) return return_to_author(ctx, exam);
   const RegionText& main = *main_text(exam);
   Report report = main.text;
@@ -121,8 +127,9 @@ void advance_submission(Context& ctx, Exam& exam) {
 
 void require_author(Context& ctx, const Exam& child) {
   const Exam* parent = child.is_mandatory ? ctx.state.exams().find(child.parent) : nullptr;
-  if (parent && is_submitted(*parent))
-    ctx.state.edit_exam(parent->id).submission.needs_author = true;
+  if (!parent || parent->submission == Submission{}) return;
+  // A reader who has not been freed yet must sign again first.
+  ctx.state.edit_exam(parent->id).submission.needs_author = is_submitted(*parent);
 }
 
 Refusal check_repeated_signature(const Attempt& ctx, const Exam& exam, const Sign& command) {
