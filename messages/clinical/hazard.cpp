@@ -232,7 +232,8 @@ void add_reading(const Hazard& stated, Hazard& hazard) {
 /// result as it is, since laboratories comment on their methods.
 void add_note(const std::string& note, Patient patient, Hazard& hazard) {
   // A remark about the sample may put a negative test in doubt, but its validation does not.
-  if (normalised(note).find(" VALID") != std::string::npos && is_laboratory_remark(note)) return;
+  if (normalised(note).find(" VALID") != std::string::npos && is_remark_without_caveat(note))
+    return;
   std::vector<Term> terms = analysed(note);
   if (hazard.renal_percent > 0) {
     // "DFG < 60 : insuffisance rénale" explains the scale, and says nothing of this patient.

@@ -45,16 +45,25 @@ bool may_measure_hazard(std::string_view text) {
 }
 
 bool is_analyte_value(std::string_view value) {
-  return has_only_phrases_of({"analyte value", "laboratory remark", "analyte qualifier"},
-                             tokens_of(value));
+  return has_only_phrases_of(
+      {"analyte value", "laboratory remark", "laboratory caveat", "analyte qualifier"},
+      tokens_of(value));
 }
 
 bool is_laboratory_remark(std::string_view note) {
   std::vector<Token> tokens = tokens_of(note);
   drop_signer(note, tokens);
-  return has_phrase("laboratory remark", tokens) &&
-         has_only_phrases_of({"laboratory remark", "analyte qualifier", "analyte"}, tokens) &&
+  // A number may be the corrected value of any test, unless the note names its analyte.
+  if (std::ranges::any_of(tokens, &Token::is_number) && !has_phrase("analyte", tokens))
+    return false;
+  return (has_phrase("laboratory remark", tokens) || has_phrase("laboratory caveat", tokens)) &&
+         has_only_phrases_of(
+             {"laboratory remark", "laboratory caveat", "analyte qualifier", "analyte"}, tokens) &&
          !may_measure_hazard(note);
+}
+
+bool is_remark_without_caveat(std::string_view note) {
+  return is_laboratory_remark(note) && !has_phrase("laboratory caveat", tokens_of(note));
 }
 
 bool names_routine_document(std::string_view label) {

@@ -14,6 +14,8 @@ bool may_measure_hazard(std::string_view text);
 bool is_analyte_value(std::string_view value);
 /// It is only about the sample or its validation: "Validé par le biologiste".
 bool is_laboratory_remark(std::string_view note);
+/// Such a remark that leaves no doubt about the result, unlike "Validé sous réserve".
+bool is_remark_without_caveat(std::string_view note);
 /// The title of a laboratory's report, or of the covering note of any document.
 bool names_routine_document(std::string_view label);
 

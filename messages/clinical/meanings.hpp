@@ -22,7 +22,7 @@ inline constexpr std::string_view list_names[] = {
     "not the patient", "beside relative", "describes a person", "past date", "past pregnancy",
     "current pregnancy",
     // Laboratory results.
-    "analyte", "analyte qualifier", "related analyte", "analyte value", "laboratory remark",
+    "analyte", "analyte qualifier", "related analyte", "analyte value", "laboratory remark", "laboratory caveat",
     "routine document", "title",
     // Thresholds.
     "limit of creatinine", "limit of creatinine in women", "limit of low creatinine",

@@ -288,10 +288,12 @@ clinical::Facts facts_of(const Sealed& payload, AgeClass age_class) {
       out.information.push_back(own_words(item.code == "wanted" ? item : statement_of(item)));
     out.information.insert(out.information.end(), item.notes.begin(), item.notes.end());
   }
-  for (const Hazard& hazard : out.hazards) {
-    out.information.insert(out.information.end(), hazard.notes.begin(), hazard.notes.end());
-  }
   std::erase_if(out.information, clinical::is_laboratory_remark);
+  for (const Hazard& hazard : out.hazards) {
+    for (const std::string& note : hazard.notes) {
+      if (!clinical::is_remark_without_caveat(note)) out.information.push_back(note);
+    }
+  }
   out.question_side = sides_in_report(support::join(out.questions, ". "));
   return out;
 }

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "messages/hl7/orders/coverage.hpp"
+#include "messages/hl7/orders/results.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/text/base64.hpp"
@@ -90,7 +91,7 @@ std::vector<Attachment> attachments_of(const Group& group) {
         continue;
       }
       Attachment& item = out.emplace_back();
-      item.label = coded_value(*group.message, segment->field(3)).meaning();
+      item.label = document_label(group, segment->field(3));
       item.type = group.text(segment, 5, 2) + "^" + group.text(segment, 5, 3);
       item.content = group.text(segment, 5, 5);
       const std::string bytes = from_base64(item.content).value_or(item.content);

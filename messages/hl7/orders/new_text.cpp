@@ -48,6 +48,15 @@ bool is_normal_result(const ContextItem& item, clinical::Patient patient) {
   return has_code_in(item, {"weight", "height"}) && is_bare_quantity(item.text);
 }
 
+/// A creatinine that has doubled suggests an acute kidney injury, even within its limit.
+bool has_doubled(const ContextItem& item, const Sealed& before, clinical::Patient patient) {
+  if (item.code != "creatinine" || is_routine(item)) return false;
+  const auto result = hazard_of(item, patient);
+  return result && result->renal_percent > 0 &&
+         clinical::added_by(*result, clinical::KnownHazards(hazards_of(before))) ==
+             clinical::Difference::unclear_hazard;
+}
+
 bool is_clinical_text(const ContextItem& item, clinical::Patient patient) {
   if (item.is(ItemStatus::administrative) || is_side_warning(item) || is_routine(item) ||
       is_normal_result(item, patient))
@@ -76,9 +85,10 @@ class KnownItems {
                                        : !answers_.contains(answer_key(item));
   }
   bool lacks_note(const ContextItem& item) const {
-    return std::ranges::any_of(item.notes, [&](const auto& note) {
-      return texts_.is_new(note) && !clinical::is_laboratory_remark(note);
-    });
+    const auto is_harmless =
+        is_safety(item.code) ? clinical::is_remark_without_caveat : clinical::is_laboratory_remark;
+    return std::ranges::any_of(
+        item.notes, [&](const auto& note) { return texts_.is_new(note) && !is_harmless(note); });
   }
 
  private:
@@ -118,8 +128,9 @@ std::vector<std::string> new_texts(const Sealed& before, const Sealed& after, La
     if (!known) known.emplace(before.context);
     const ContextItem& incoming = unquoted(item);
     const bool is_unlabelled = item.code == "other" && item.label.empty();  // from a client
-    if (((is_unlabelled || is_clinical_text(incoming, patient)) && known->lacks_statement(item)) ||
-        known->lacks_note(incoming))
+    const bool is_clinical = is_unlabelled || is_clinical_text(incoming, patient) ||
+                             has_doubled(incoming, before, patient);
+    if ((is_clinical && known->lacks_statement(item)) || known->lacks_note(incoming))
       lines.push_back(sentence_of(
           is_history(item) || (!item.label.empty() && item.code != "allergy") ? item
                                                                               : labelled({}, item),
@@ -144,7 +155,9 @@ std::vector<HazardTopic> new_critical_results(const Sealed& before, const Sealed
     const ContextItem& incoming = unquoted(item);
     const auto is_same = [&](const ContextItem& old) {
       const ContextItem& known = unquoted(old);
-      return known.flag == incoming.flag && known.text == incoming.text && !is_taken_back(known) &&
+      // A routine analyte notifies once, however its value moves while it is critical.
+      const bool is_repeat = known.text == incoming.text || is_routine(incoming);
+      return known.flag == incoming.flag && is_repeat && !is_taken_back(known) &&
              (old.label == item.label ||
               (!incoming.identifier.empty() && known.identifier == incoming.identifier));
     };

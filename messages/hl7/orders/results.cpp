@@ -51,7 +51,7 @@ bool is_titled_as_report(const Attachment& document) {
 /// The document of an MDM that has it as text, as a link, or not at all.
 Attachment unattached_document(const Group& group, const Segment* txa) {
   Attachment out;
-  out.label = coded_value(*group.message, txa->field(2)).meaning();
+  out.label = document_label(group, txa->field(2));
   out.type = "text^plain";
   std::vector<std::string_view> parts = {txa->field(2), txa->field(12)};
   for (const Segment* obx : group.all("OBX"))
@@ -66,6 +66,34 @@ bool has_named_loinc_code(const Group& group, const Segment* obx) {
     return is_one_of(group.text(obx, 3, part), "LN LOINC 2.16.840.1.113883.6.1");
   };
   return (is_loinc(3) || is_loinc(6)) && !(group.text(obx, 3, 2) + group.text(obx, 3, 5)).empty();
+}
+
+/// LOINC also codes clinical findings, such as the length of an embryo or the date of a period.
+bool is_laboratory_test(const Group& group, const Segment* obx, const std::string& value) {
+  if (is_one_of(group.text(obx, 2), "DT DTM TS")) return false;
+  const std::string unit = group.text(obx, 6);
+  if (unit.empty()) {
+    const bool has_range = !obx->field(7).empty();
+    return has_range || group.message->find("SPM") || capitals(value).starts_with("NEG");
+  }
+  const bool is_concentration =
+      is_one_of(piece(unit, '/', 2), "L dL mL uL µL mm3 g kg mol mmol 24h");
+  return is_concentration || is_one_of(unit, "% fL pg s sec ratio kPa mmHg mm[Hg] mm/h");
+}
+
+bool is_laboratory_message(const Group& group) {
+  return is_one_of(group.text(&group.message->msh(), 9), "ORU OUL OPU");
+}
+
+/// The message also has the values, or is the copy that is routed to the patient's shared record.
+bool is_report_a_copy(const Group& group) {
+  return std::ranges::any_of(group.all("OBX"), [&](const Segment* obx) {
+    const std::string type = group.text(obx, 2), value = group.text(obx, 5);
+    const bool is_value = is_one_of(type, "NM SN") ||
+                          (type != "ED" && !value.empty() && clinical::is_analyte_value(value) &&
+                           !clinical::is_laboratory_remark(value));
+    return is_routing_flag(group, obx) || (is_value && is_laboratory_message(group));
+  });
 }
 
 bool is_flag_with_hazard(const ContextItem& item) {
@@ -98,7 +126,8 @@ bool is_routine_observation(const Group& group, const Segment* segment) {
   if (!clinical::is_analyte_value(value)) return false;
   if (clinical::names_other_analyte(name.meaning())) return true;
   if (clinical::names_other_analyte(group.text(segment, 3, 5))) return true;
-  if (!has_named_loinc_code(group, segment)) return false;
+  if (!has_named_loinc_code(group, segment) || !is_laboratory_test(group, segment, value))
+    return false;
   return !clinical::may_measure_hazard(
       support::join({name.code, name.text, group.text(segment, 3, 4), group.text(segment, 3, 5),
                      group.text(segment, 6)},
@@ -113,8 +142,7 @@ bool is_hazard_of_result(const ContextItem& item) {
 
 ContextItems context_of_result(const Group& group) {
   const bool is_report = is_imaging_report(group);
-  const bool has_text =
-      !is_report && is_one_of(group.text(&group.message->msh(), 9), "ORU OUL OPU");
+  const bool has_text = !is_report && is_laboratory_message(group);
   ContextItems out;
   for (ContextItem& item : context_of(group)) {
     const bool is_hazard = is_hazard_of_result(item) || is_flag_with_hazard(item);
@@ -134,6 +162,12 @@ ContextItems context_of_result(const Group& group) {
     out.push_back(std::move(item));
   }
   return out;
+}
+
+std::string document_label(const Group& group, std::string_view field) {
+  const std::string title = coded_value(*group.message, field).meaning();
+  const bool is_only_source = clinical::names_routine_document(title) && !is_report_a_copy(group);
+  return is_only_source ? title + " (à lire)" : title;
 }
 
 std::vector<Attachment> documents_of_result(const Group& group) {

@@ -2,6 +2,8 @@
 // results and documents. Internal.
 #pragma once
 
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "messages/hl7/payload/sealed.hpp"
@@ -19,6 +21,9 @@ bool is_routine_observation(const Group& group, const Segment* segment);
 bool is_hazard_of_result(const ContextItem& item);
 /// Its hazards and, of a laboratory's message, whatever else is not a normal value.
 ContextItems context_of_result(const Group& group);
+/// The title in OBX-3 or TXA-2. A laboratory's report that may be the only source of a creatinine
+/// is marked as to be read, and so no longer has the title of a routine document.
+std::string document_label(const Group& group, std::string_view field);
 /// All but imaging reports, without their content: a stay's documents would fill the payload.
 std::vector<Attachment> documents_of_result(const Group& group);
 

@@ -29,6 +29,9 @@ TEST_F(Results, ARecognisedResultIsShownQuietly) {
         {"ST|G^Groupe sanguin^L||AB négatif", "AB"},
         {"NM|CRP||77|mg/L||H\rNTE|1||Validé par le Dr AUBIN", "77"},
         {"NM|T^TNT^L^67151-1^Troponine T hypersensible^LN||88|ng/L|<14|H", "88"},
+        {"NM|C^Créatinine^L||71|µmol/L\rNTE|1||Tube hémolysé, validé le 14/03/2026 à 20h50", "71"},
+        {"NM|CRP||77|mg/L||H\rNTE|1||Résultat provisoire, téléphoné", "77"},
+        {"ST|92142-9^Grippe A^LN||négatif", "Grippe"},
         {"NM|F^DFG^L||74|mL/min|>90|L", "74"},
         {"ST|H^Test de grossesse^L||négatif|||N\rNTE|1||Validation biologique", "négatif"}}) {
     start();
@@ -43,6 +46,12 @@ TEST_F(Results, WhatIsNotWhollyRecognisedGoesToAPerson) {
        {"NM|Z^Zorvase^L||12|U/L|2-9|H", "NM|Z^Sodium zorvique^L||12|||H", "NM|99999-9^^LN||12|||L",
         "NM|99999-9^Formule de Schwartz^LN||21|mL/min||L", "NM|33863-2^Cystatine C^LN||4|mg/L||H",
         "NM|11884-4^Terme^LN||14", "NM|C^Créatinine^L||96|µmol/L|45-84|H",
+        "NM|11957-8^LCC^LN||45|mm", "DT|8665-2^DDR^LN||20260102",
+        "ST|99999-9^Vésicule vitelline^LN||présente",
+        "NM|C^Créatinine^L||70|µmol/L\rNTE|1||Résultat contrôlé à 450",
+        "NM|C^Créatinine^L||70|µmol/L\rNTE|1||Valeur critique téléphonée",
+        "ST|H^Test de grossesse^L||négatif|||N\rNTE|1||Prélèvement non conforme, validé sous "
+        "réserve",
         "TX|48767-8^Commentaire^LN||boîtier sous la clavicule",
         "CE|99999-9^Boîtier^LN||Y^Oui^HL70136", "ST|K^Potassium^L||6, avant sa séance",
         "NM|K^Potassium^L||6|||H\rNTE|1||Validé, avant sa séance",
@@ -51,6 +60,28 @@ TEST_F(Results, WhatIsNotWhollyRecognisedGoesToAPerson) {
     send(std::string("OBX|1|") + result);
     EXPECT_TRUE(is_unacked()) << result;
   }
+}
+
+TEST_F(Results, ACreatinineThatDoublesWithinItsLimitIsRead) {
+  start();
+  send("OBX|1|NM|2160-0||35|umol/L||||||||202603142000");
+  EXPECT_FALSE(is_unacked());
+  send("OBX|1|NM|2160-0||78|umol/L||||||||202603142050");
+  EXPECT_TRUE(is_unacked());
+}
+
+TEST_F(Results, ALaboratoryReportIsReadUnlessItComesWithValuesOrRoutingFlags) {
+  const std::string report = "OBX|1|ED|B^Compte rendu de biologie||^application^pdf^Base64^QUJD";
+  for (const auto& [rest, is_read] : {std::pair{"", true},
+                                      {"\rOBX|2|NM|2160-0||70|umol/L", false},
+                                      {"\rOBX|2|CE|DESTDMP^Envoi^MetaDMPMSS||Y", false}}) {
+    start();
+    send(report + rest);
+    EXPECT_EQ(is_unacked(), is_read) << rest;
+  }
+  start();
+  h->order(lea + orc("XO", "A1", "", "H1^Scanner du crâne^L") + report + "\r");
+  EXPECT_TRUE(is_unacked());
 }
 
 TEST_F(Results, TheFeedCanDeclareAnAnalyteButNotHideAHazard) {
@@ -65,6 +96,7 @@ TEST_F(Results, TheFeedCanDeclareAnAnalyteButNotHideAHazard) {
 TEST_F(Results, ARepeatedCriticalValueNotifiesOnce) {
   start();
   for (int i = 0; i < 2; ++i) send("OBX|1|NM|L^Lactates^L||7|mmol/L||HH");
+  send("OBX|1|NM|L^Lactates^L||7.4|mmol/L||HH");
   send("OBX|1|NM|CRP||77|mg/L||H");
   EXPECT_FALSE(is_unacked());
   EXPECT_EQ(std::ranges::count(h->night.events, critical_analyte_text, &Event::text), 1);

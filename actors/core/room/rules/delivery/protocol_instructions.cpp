@@ -140,8 +140,10 @@ bool may_ask_injection(const std::string& instructions) {
   // A negation may only be a condition: "injecter si pas de saignement".
   std::string words = ascii_words(instructions);
   for (const std::string_view denial :
-       {" sans inj", " pas inj", " pas d inj", " non inj", " aucune inj", " not inj", " no inj"}) {
-    if (const auto at = words.find(denial); at != std::string::npos)
+       {" sans inj", " pas inj", " pas d inj", " non inj", " aucune inj", " not inj", " no inj",
+        " pas faire d inj", " injection contre indiqu", " injection interdite",
+        " injection annul"}) {
+    for (auto at = words.find(denial); at != std::string::npos; at = words.find(denial))
       words.replace(at, denial.size(), " ");
   }
   const bool is_conditional = mentions_injection(instructions) &&

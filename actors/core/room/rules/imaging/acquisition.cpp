@@ -100,6 +100,15 @@ bool is_settled_by_review(const Context& ctx, const Exam& exam) {
          !is_untold;
 }
 
+/// Text has arrived since the last stop, so the review of that stop may not have shown it.
+bool has_unreviewed_text(const Exam& exam) {
+  for (auto item = exam.timeline.rbegin(); item != exam.timeline.rend() && !is_stop(*item);
+       ++item) {
+    if (is_event(*item, EventKind::text_received)) return exam.late_text.is_ack_requested;
+  }
+  return false;
+}
+
 /// The scan was reported while a change awaits its acknowledgement.
 void note_unacked_scan(Context& ctx, Exam& exam) {
   if (exam.late_text.is_only_change) {
@@ -110,6 +119,9 @@ void note_unacked_scan(Context& ctx, Exam& exam) {
   }
   if (is_settled_by_review(ctx, exam)) {
     if (!has_only_hazards(exam)) return;  // the reader must still see what else has changed
+    const Instruction* revision = find_instruction(exam, InstructionKind::protocol);
+    if (revision && revision->is_pending()) return;  // the technologist may be about to inject
+    if (has_unreviewed_text(exam)) return;
     clear_unacked(exam);
     return drop_late_text(ctx, exam);
   }

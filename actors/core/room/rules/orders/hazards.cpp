@@ -36,6 +36,15 @@ HazardTopics affirmed_topics(const Checklist& checklist) {
   return out;
 }
 
+/// Includes an injection whose withdrawal the hospital has not received.
+Exposure possible_exposure(const Context& ctx, const Exam& exam) {
+  Exposure scan = exposure_of(ctx, exam);
+  const Instruction* sent = find_instruction(exam, InstructionKind::protocol);
+  const bool is_withdrawal_pending = sent && sent->is_pending() && sent->needs_person;
+  if (is_withdrawal_pending) scan.may_inject = true;
+  return scan;
+}
+
 void stop_if_relevant(Context& ctx, Exam& exam, HazardTopics topics) {
   if (!stops_scan(topics, exposure_of(ctx, exam))) return;
   stop_exam(ctx, exam, hazard_concern);
@@ -71,7 +80,9 @@ Assessment weigh_hazards(const Context& ctx, const Exam& exam, Assessment stated
   const bool is_protocol_in_doubt =
       !((stated.concerns | exam.stops.all) & doubting_protocol).empty();
   const bool is_unnamed = stated.new_hazards.empty();
-  if (is_protocol_in_doubt || is_unnamed || stops_scan(stated.new_hazards, scan)) return stated;
+  if (is_protocol_in_doubt || is_unnamed ||
+      stops_scan(stated.new_hazards, possible_exposure(ctx, exam)))
+    return stated;
   if (stated.concerns == hazard_concern) {
     stated.impact = Impact::inform;
   } else {

@@ -64,6 +64,9 @@ TEST(WeighedHazards, AnAddedInjectionStopsUnlessTheRegulatorHasConfirmedTheHazar
         {"AVC v3", "", yes, false},
         {"TDM v1", "Injecter si pas de saignement", unasked, true},
         {"TDM v1", "Ajouter un angioscanner", unasked, true},
+        {"TDM v1", "Ne pas faire d'injection", unasked, false},
+        {"TDM v1", "Injection contre-indiquée", unasked, false},
+        {"TDM v1", "Crâne sans injection, rachis sans injection", unasked, false},
         {"TDM v1", "Coupes fines, ne pas injecter", unasked, false}}) {
     Scan scan(Injection::no);
     scan.report(renal);
@@ -120,6 +123,41 @@ TEST(WeighedHazards, AReviewSettlesTheScanOnceTheHospitalHasAnyNewProtocol) {
   }
 }
 
+TEST(WeighedHazards, AWithdrawnInjectionCountsUntilTheHospitalIsTold) {
+  for (const bool is_told : {false, true}) {
+    Scan scan(Injection::no);
+    Actor& regulator = scan.night.regulator();
+    regulator.say(ReviseProtocol{scan.id, "AVC v3", "r"});
+    regulator.say(ReviseProtocol{scan.id, "TDM v1", "r"});
+    if (is_told) regulator.say(RecordCall{scan.id, "manipulateur"});
+    scan.report(allergy);
+    EXPECT_EQ(scan.is_stopped(), !is_told);
+  }
+}
+
+TEST(WeighedHazards, TheStartKeepsTheAlertWhileTheHospitalMayStillInject) {
+  Scan scan(Injection::yes);
+  scan.report(allergy);
+  scan.night.regulator().say(ReviseProtocol{scan.id, "TDM v1", "r", "Ne pas injecter", 2});
+  ASSERT_EQ(scan.night.node(marseille, AcquisitionStarted{{scan.id, {}}}).code, Errc::ok);
+  EXPECT_TRUE(scan.is_unacked());
+  EXPECT_FALSE(scan.has_open(TaskKind::unapproved_scan));
+}
+
+TEST(WeighedHazards, TheStartKeepsTextThatArrivedAfterTheReview) {
+  Scan scan(Injection::yes);
+  scan.report(renal);
+  scan.night.regulator().say(CloseTask{scan.id, TaskKind::review_change, "vital", 2});
+  Amend text{scan.night.request("A1"), "ORU"};
+  text.request.sealed = scan.night.exam(scan.id).request.sealed + "y";
+  text.assessment.add(Impact::inform, Concern::other);
+  text.assessment.has_new_text = true;
+  ASSERT_EQ(scan.night.node(marseille, text).code, Errc::ok);
+  ASSERT_EQ(scan.night.node(marseille, AcquisitionStarted{{scan.id, {}}}).code, Errc::ok);
+  EXPECT_TRUE(scan.is_unacked());
+  EXPECT_TRUE(scan.night.exam(scan.id).late_text.is_in_order);
+}
+
 TEST(WeighedHazards, ACriticalAnalyteNotifiesOnlyBeforeTheStart) {
   Scan scan(Injection::yes);
   scan.report(critical_analyte);
@@ -134,6 +172,7 @@ TEST(WeighedHazards, WhatALocalRoomOnlyShowedStopsAnInjectionThatWasAddedMeanwhi
     TwoRooms rooms;
     const ExamId exam = rooms.shared.accepted(rooms.shared.submit("A1"));
     rooms.shared.regulator().say(ReviseProtocol{exam, "RX v1", "r"});
+    rooms.shared.regulator().say(RecordCall{exam, "manipulateur"});
     Night& local = rooms.open();
     const ExamId copy = rooms.copy(exam);
     report_hazard(local, copy, renal);
