@@ -48,6 +48,8 @@ bool has_reviewed(const State& state, const Exam& review, const Exam& parent,
     Exam copy = parent;
     const Report whole = with_regions(state, copy, report);
     const Report* shown = preliminary_of(parent);
+    // A copy in a local room starts with the regions, and without that report.
+    if (!shown && std::ranges::any_of(parent.regions, &RegionText::awaits_review)) return false;
     if (shown && shown->text == whole.text && shown->critical == whole.critical) return true;
   }
   return (is_open(parent) && is_same(*own)) ||
