@@ -18,7 +18,7 @@ NOT_PRINTED = {('search_command', 'search_query'), ('local_command', 'add_local'
                ('patient_listing', 'patient_argument'), ('patient_listing', 'visit_patient_exams'),
                ('export_command', 'export_argument'), ('export_command', 'fetch_export_rows'),
                ('export_command', 'data_dictionary'), ('table_export_command', 'add_table_export'),
-               ('request', 'request_of')}
+               ('request', 'request_of'), ('text_entry', 'review')}
 #: The sources in config/settings that read each sample.
 READERS = {'site.toml': ('site_reader', 'feed_reader'), 'client.toml': ('client_file', 'centres'),
            'board.toml': ('board_file', 'centres'), 'pacs.toml': ('pacs/pacs_file',)}

@@ -47,6 +47,8 @@ class Screens(EndToEnd):
 
     def setUp(self):
         self.nodes = self.federation("lyon")
+        # The limb protocol leaves its injection to the regulator.
+        self.nodes.edit("directory.toml", (r'(?s)(code = "MEMBRE-TDM.*?)injection = false\n', r"\1"))
         self.nodes.start()
         self.board = self.nodes.start_board(people=PEOPLE)
         self.logins = {}

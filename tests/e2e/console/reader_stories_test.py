@@ -242,4 +242,5 @@ def test_the_page_and_the_libraries_show_and_ask_the_same(workstations, scanned,
     browser.type("Compte rendu", text, replace=True)
     browser.press("Relire et signer", TIMEOUT)
     codes = "return [...document.querySelectorAll('[data-confirm]')].map((one) => one.dataset.confirm)"
-    assert browser.wait("the questions", lambda: browser.run(codes), TIMEOUT) == list(asked)
+    browser.wait("the read-back", lambda: "colleague_answer" in browser.run(codes), TIMEOUT)
+    assert browser.run(codes) == list(asked)

@@ -92,7 +92,7 @@ class MarkedExam:
         self.is_changed = True
         # The side changes too: after the protocol, that is what brings an exam back to the regulator.
         self.patient.fields["OBR"][46] = self.patient.fields["OBR"][46].replace("LT", "RT")
-        self.patient.fields["OBR"][4] = self.patient.fields["OBR"][4].replace("genou", "genou et de la jambe")
+        self.patient.fields["OBR"][4] = self.patient.fields["OBR"][4].replace("genou", "genou droit et jambe")
         self.mark("change", self.groups[1])
         self.send(self.patient.message("ORM^O01", "XO"))
         self.mark("ADT", self.groups[2])

@@ -76,8 +76,9 @@ TEST_F(BetweenExamsTest, ChangesAfterOnesOwnReportNeedAReview) {
   lists["tasks"].exams = {exams["A"], exams["B"], exams["C"]};
   news.refresh();
   EXPECT_EQ(take_notices(),
-            std::vector<std::string>{"task: A : regarder les images reçues après le compte rendu "
-                                     "(lecteur ; fait A images COMMENTAIRE)"});
+            std::vector<std::string>{
+                "task: A : regarder les images reçues ou retirées après le compte rendu "
+                "(lecteur ; fait A images COMMENTAIRE)"});
   news.refresh();
   EXPECT_TRUE(take_notices().empty());
 }
