@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "messages/clinical/difference.hpp"
+#include "messages/clinical/procedure.hpp"
 #include "messages/hl7/orders/action.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
@@ -115,6 +116,18 @@ void add_clinical(const Request& before, const Request& after, const Protocol* p
   }
 }
 
+/// The hospital writes of an injection before a plain scan, so hazards that were only shown count.
+bool announces_injection(const Exam& exam, const hl7::Sealed& before, const hl7::Sealed& after,
+                         const Protocol* protocol) {
+  if (!protocol || protocol->injection != Injection::no || stage_of(exam) >= ExamState::ready)
+    return false;
+  if (!exam.hazards.contains(HazardTopic::allergy) && !exam.hazards.contains(HazardTopic::renal))
+    return false;
+  return std::ranges::any_of(hl7::new_texts(before, after), [](const std::string& text) {
+    return clinical::completed({{}, text}).injection == Injection::yes;
+  });
+}
+
 /// A renal result that was understood is no unknown text. Without an injection nobody needs to
 /// read it, and it stops the exam if one is added.
 bool has_text_to_read(const hl7::Sealed& before, hl7::Sealed after, const Protocol* protocol) {
@@ -158,6 +171,8 @@ Assessment assess(const Exam& exam, const Request& newer, const Directory& direc
     add(Difference::other_contact);
   for (const HazardTopic topic : hl7::new_critical_results(before, after))
     out.add(of_new_hazard(topic));
+  if (announces_injection(exam, before, after, directory.protocol(exam.protocol)))
+    add(Difference::new_hazard);
   const bool is_unreadable = whole.sealed != known.sealed && !hl7::unseal(whole.sealed);
   if (is_unreadable) add(Difference::new_information);
   out.has_new_text =

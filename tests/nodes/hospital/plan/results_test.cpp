@@ -1,5 +1,6 @@
 // Laboratory results and documents after an injected protocol. The patients are fictitious.
 #include "messages/types/node/relevance.hpp"
+#include "nodes/hospital/plan/assess.hpp"
 #include "tests/nodes/hospital/hospital_line.hpp"
 
 namespace vigie::orders::laboratory_results {
@@ -50,8 +51,7 @@ TEST_F(Results, WhatIsNotWhollyRecognisedGoesToAPerson) {
         "ST|99999-9^Vésicule vitelline^LN||présente",
         "NM|C^Créatinine^L||70|µmol/L\rNTE|1||Résultat contrôlé à 450",
         "NM|C^Créatinine^L||70|µmol/L\rNTE|1||Valeur critique téléphonée",
-        "ST|H^Test de grossesse^L||négatif|||N\rNTE|1||Prélèvement non conforme, validé sous "
-        "réserve",
+        "ST|H^Test de grossesse^L||négatif|||N\rNTE|1||Non conforme, validé sous réserve",
         "TX|48767-8^Commentaire^LN||boîtier sous la clavicule",
         "CE|99999-9^Boîtier^LN||Y^Oui^HL70136", "ST|K^Potassium^L||6, avant sa séance",
         "NM|K^Potassium^L||6|||H\rNTE|1||Validé, avant sa séance",
@@ -59,6 +59,21 @@ TEST_F(Results, WhatIsNotWhollyRecognisedGoesToAPerson) {
     start();
     send(std::string("OBX|1|") + result);
     EXPECT_TRUE(is_unacked()) << result;
+  }
+}
+
+TEST_F(Results, ANoteThatAddsAnInjectionToAPlainScanStopsItForAKnownHazard) {
+  for (const std::string word : {"avec", "sans"}) {
+    start();
+    send("OBX|1|NM|C^Créatinine^L||390|µmol/L");
+    const Exam before = exam();
+    h->order(lea + orc("XO", "A1", "", "H1^Scanner du crâne^L") + "NTE|1||Finalement " + word +
+             " injection\r");
+    Directory directory;
+    directory.protocols.emplace_back().code = before.protocol;
+    directory.protocols.back().injection = Injection::no;
+    EXPECT_EQ(hospital::assess(before, exam().request, directory).impact == Impact::stop,
+              word == "avec");
   }
 }
 

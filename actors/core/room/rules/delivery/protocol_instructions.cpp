@@ -148,7 +148,11 @@ bool may_ask_injection(const std::string& instructions) {
   }
   const bool is_conditional = mentions_injection(instructions) &&
                               has_word_part(words, {" si ", " sauf ", " puis ", " if "});
-  return is_conditional || has_word_part(words, {"inject", " angio", " portal"});
+  return is_conditional ||
+         has_word_part(words, {"inject",   " angio",   " portal",    " puis avec ", " et avec ",
+                               " bolus",   " ml ",     " art riel",  " arteri",     " iom",
+                               " iop",     " ioh",     "ipaque ",    "netix ",      "vist ",
+                               " optiray", " dotarem", " clariscan", " prohance",   " multihance"});
 }
 
 std::string protocol_text(const Directory& directory, const Exam& exam) {

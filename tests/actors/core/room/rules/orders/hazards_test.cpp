@@ -1,6 +1,7 @@
 // T63 and T64.
 #include "actors/core/room/rules/hazards.hpp"
 
+#include "actors/core/room/rules/instructions.hpp"
 #include "tests/actors/core/room/two_rooms.hpp"
 
 namespace vigie::room::test::weighed_hazards {
@@ -182,6 +183,12 @@ TEST(WeighedHazards, WhatALocalRoomOnlyShowedStopsAnInjectionThatWasAddedMeanwhi
     EXPECT_EQ(has_task(rooms.shared.exam(exam), TaskKind::review_change), is_injected);
     EXPECT_TRUE(rooms.shared.exam(exam).hazards.contains(renal));
   }
+}
+
+TEST(AddedInjection, AProductOrASecondPhaseAddsAnInjection) {
+  for (const char* text : {"Ioméron 350", "Xénétix, 90 mL", "sans puis avec", "temps artériel"})
+    EXPECT_TRUE(may_ask_injection(text)) << text;
+  EXPECT_FALSE(may_ask_injection("Coupes fines, sans injection"));
 }
 
 }  // namespace vigie::room::test::weighed_hazards
