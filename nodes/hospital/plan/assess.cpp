@@ -123,8 +123,11 @@ bool announces_injection(const Exam& exam, const hl7::Sealed& before, const hl7:
     return false;
   if (!exam.hazards.contains(HazardTopic::allergy) && !exam.hazards.contains(HazardTopic::renal))
     return false;
-  return std::ranges::any_of(hl7::new_texts(before, after), [](const std::string& text) {
-    return clinical::completed({{}, text}).injection == Injection::yes;
+  return std::ranges::any_of(after.context, [&](const hl7::ContextItem& item) {
+    const bool is_note =
+        item.code == "note" || item.code == "instruction" || item.code == "question";
+    return is_note && std::ranges::count(before.context, item.text, &hl7::ContextItem::text) == 0 &&
+           clinical::completed({{}, item.text}).injection == Injection::yes;
   });
 }
 

@@ -14,7 +14,7 @@ from .guard import Fault, Guard, Json, eventually, red_items
 
 OPEN_EXAMS = 8
 PHONED_SHARE = 0.05
-#: Per 100 exams with a written order. Fewer exams than FULL_DAY say too little about it.
+#: Per 100 exams. Fewer exams than FULL_DAY say too little about it.
 STOPPED_MAX, FULL_DAY = 2, 1000
 #: What follows when a hospital without a technologist on the board sends text that must be read.
 TASKS_OF_NEW_TEXT = {"review_change", "unapproved_scan"}
@@ -49,7 +49,7 @@ class OrdinaryExam:
         self.needed_tasks: set[str] = set()
         self.around = Surroundings(story)
         self.of_patient = [self.around]  # results and documents also reach the patient's other exams
-        self.is_stopped = False
+        self.is_stopped = self.has_new_text = False
 
     def fault_if(self, found: object, kind: str) -> None:
         if found:
@@ -212,20 +212,19 @@ class OrdinaryExam:
         self.fault_if(not self.has_news() and {"RequestAmended"} & kinds, "notice of a change")
         opened = {event["text"] for event in events if event["kind"] == "TaskOpened"}
         tasks = opened - self.needed_tasks | {task["task"] for task in screen["tasks"]}
-        self.is_stopped = has_text or "ProcedureChanged" in kinds or bool(tasks)
+        self.is_stopped, self.has_new_text = "ProcedureChanged" in kinds or bool(tasks), has_text
         self.fault_if(tasks - TASKS_OF_NEW_TEXT if has_text else tasks, "task")
         self.fault_if(not screen["sealed"]["patient"].get("validated"), "provisional identity")
         self.fault_if(self.guard.records.missing(self.story), "not filed")
 
 
 def check_budget(exams: list[OrdinaryExam], seed: int) -> None:
-    """The written order of a phoned exam is new text by design, so those exams are counted apart."""
-    written = [exam for exam in exams if len(exam.all_exams) == 1]
-    stopped = [exam for exam in written if exam.is_stopped]
-    phoned = sum(exam.is_stopped for exam in exams) - len(stopped)
-    print(f"seed {seed}: a stop, an acknowledgement or a task for {len(stopped)} of {len(written)} written "
-          f"orders, and for {phoned} of {len(exams) - len(written)} phoned ones")
-    if len(exams) >= FULL_DAY and 100 * len(stopped) > STOPPED_MAX * len(written):
+    """The written order of a phoned exam is new text by design, so its acknowledgement is counted apart."""
+    stopped = [exam for exam in exams if exam.is_stopped or (exam.has_new_text and len(exam.all_exams) == 1)]
+    acknowledged = sum(exam.has_new_text and exam not in stopped for exam in exams)
+    print(f"seed {seed}: a stop, an acknowledgement or a task for {len(stopped)} of {len(exams)} exams; "
+          f"for {acknowledged} more, the written order of a phoned exam was new text")
+    if len(exams) >= FULL_DAY and 100 * len(stopped) > STOPPED_MAX * len(exams):
         stopped[0].fault_if(f"and {len(stopped) - 1} others", "too many stops")
 
 
