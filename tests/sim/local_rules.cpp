@@ -284,9 +284,14 @@ bool LocalRules::has_arrived(const room::State& shared, const Message& message) 
 
 bool LocalRules::has_arrived(const room::State& shared, ReportId id, const LocalReport& report) {
   const room::ImportRecord* import = shared.imports().find(report.exam);
-  const ExamId there = import ? import->exam : report.exam;
   // A restored copy brings its child exams a second time, and they get new ids.
   const bool is_own_exam = shared.resolve(report.exam) == report.exam;
+  // A forwarded report goes to the first of the two.
+  const Exam* first = shared.exams().find(report.exam);
+  const bool is_in_first = first && std::ranges::any_of(first->reports, [&](const Report& one) {
+                             return one.id == id && one.kind == ReportKind::late;
+                           });
+  const ExamId there = import && !is_in_first ? import->exam : report.exam;
   const Exam* exam = shared.exams().find(there);
   const bool is_in_exam = exam && std::ranges::any_of(exam->reports, [&](const Report& one) {
                             return one.id == id && one.kind != ReportKind::preliminary;

@@ -285,7 +285,8 @@ void SafetyRules::note_if_held(const room::State& state, const Proposal& proposa
   if (forwarded) std::visit(note, forwarded->report);
 }
 
-/// A program signs its text again, after colleagues have made the report final.
+/// A program signs its text again, after colleagues have made the report final. A region's addendum
+/// to a preliminary report has no version of its own either.
 void SafetyRules::note_if_repeated(const room::State& state, const Command& command) {
   const auto* sign = std::get_if<Sign>(&command);
   const auto* revise = std::get_if<ReviseReport>(&command);
@@ -293,7 +294,7 @@ void SafetyRules::note_if_repeated(const room::State& state, const Command& comm
   if (!exam) return;
   const auto is_original = [&](const Report& text) {
     return text.text.find(sign ? sign->text : revise->text) != std::string::npos &&
-           text.index < state.scalars().index;
+           (text.index < state.scalars().index || (revise && is_open(*exam)));
   };
   if (std::ranges::any_of(exam->regions, is_original, &RegionText::text) ||
       std::ranges::any_of(exam->countersignatures, is_original, &Countersignature::draft))

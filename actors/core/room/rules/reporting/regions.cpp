@@ -83,7 +83,12 @@ void join_regions(Context& ctx, Exam& exam, const Exam& local) {
   for (RegionText& region : others) region.text.index = ctx.index;
   const Report *ours = last_version(exam), *theirs = last_version(local);
   const bool is_adopted = ours && theirs && ours->id == theirs->id;
-  if (theirs && !is_adopted) return;  // it is a late report, with all its regions
+  // A late report has all its regions, unless another text already had its id.
+  const auto is_stored = [&](const Report& one) {
+    return !is_version(one.kind) || std::ranges::count(exam.reports, one.text, &Report::text) > 0 ||
+           ctx.state.parked().find(one.id);
+  };
+  if (theirs && !is_adopted && std::ranges::all_of(local.reports, is_stored)) return;
   if (is_adopted) std::swap(others, exam.regions);
   const bool is_doubtful = !is_adopted && is_other_exam(ctx, exam, local);
   for (RegionText& region : others) {

@@ -7,6 +7,7 @@
 
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/reports.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
@@ -114,6 +115,12 @@ void advance_submission(Context& ctx, Exam& exam) {
     if (!require_reading(ctx, exam, Purpose::supervision)) return_to_author(ctx, exam);
     return;
   }
+  // A centre may have forwarded the same signature again, and an id names only one report.
+  std::erase_if(exam.reports, [&](const Report& one) {
+    return one.kind == ReportKind::late && one.id == report.id &&
+           without_blank_ends(one.text) == report.text;
+  });
+  clear_late_flag(exam);
   report.index = ctx.index;
   report.at = ctx.at;
   for (const ExamId id : exam.children) {

@@ -139,6 +139,16 @@ TEST_F(SplitReport, ARegionsAuthorAddsAFindingAtOnceAndItsRetractionIsPhoned) {
   EXPECT_TRUE(is_due(TaskKind::critical_result));
 }
 
+TEST_F(SplitReport, AForwardedCopyOfTheSignatureLeavesNoLateReport) {
+  start(anne);
+  ask(anne, Purpose::region);
+  sign(anne, exam, "normal head");
+  night.node(lyon, FileReport{p_anne, night.at, Sign{exam, {}, {id}, "normal head"}});
+  sign(lea, take(lea), "spleen");
+  EXPECT_EQ(newest().kind, ReportKind::final_);
+  EXPECT_FALSE(has(night.exam(exam).flags, ExamFlag::late_report));
+}
+
 TEST_F(SplitReport, AnOrdinaryReviewCoversTheWholeText) {
   start(bruno);
   ask(bruno, Purpose::region);
