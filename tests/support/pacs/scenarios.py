@@ -169,6 +169,7 @@ def images_before_their_order(case):
 @scenario
 def done_in_hl7_before_the_images(case):
     exam = case.order()
+    yield exam, {"state": "PROTOCOLLED"}  # an earlier "done" would be a scan without a protocol
     case.order(status="CM")
     yield SETTLED
     assert (yield exam, waits("images_stalled"))["acquisition_reported_at"]
