@@ -99,6 +99,11 @@ Awaited step_of_signed(const Exam& exam) {
   const bool awaits_call = exam.open_by && !room::has_task(exam, TaskKind::call_hospital);
   if (awaits_call && std::ranges::any_of(exam.deliveries, is_missing_report))
     return {WaitKind::delivery, exam.state_since, exam.open_by};
+  // An exam that awaits its import has no timer that would ask for that call.
+  const bool is_stalled = has(exam.flags, ExamFlag::moved) && !is_told &&
+                          !room::has_task(exam, TaskKind::call_hospital);
+  if (is_stalled && std::ranges::any_of(exam.deliveries, is_missing_report))
+    return {WaitKind::delivery, exam.state_since};
   return {WaitKind::filing, exam.state_since};
 }
 

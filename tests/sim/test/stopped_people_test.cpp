@@ -45,6 +45,10 @@ TEST(StoppedPeople, AFewSeedsAreCleanUnlessAWaitIsHidden) {
   EXPECT_TRUE(misses_a_page_without("regulator", "requested"));
 }
 
+TEST(StoppedPeople, AResentReportEscalatesWhileItsExamAwaitsItsImport) {
+  EXPECT_TRUE(run(liveness_options(132264264)).violations.empty());
+}
+
 TEST(StoppedPeople, ExamsEscalateFromEveryStepInBothRooms) {
   auto coverage = expect_live_seeds(liveness_seeds);
   for (const std::string step :
