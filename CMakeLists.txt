@@ -1,7 +1,7 @@
 # Vigie's modules in dependency order (ARCHITECTURE.md). A module can include only the modules that it
 # declares, and these must be declared above it; ops/cmake/VigieModule.cmake enforces both rules.
 cmake_minimum_required(VERSION 3.25)
-project(vigie VERSION 0.3.0 LANGUAGES C CXX ASM)
+project(vigie VERSION 0.4.0 LANGUAGES C CXX ASM)
 
 option(BUILD_TESTING "Build the tests, the simulator, the checker and the benchmarks" ON)
 option(CMAKE_UNITY_BUILD "Compile each module as one unit, which is several times faster" ON)
@@ -119,13 +119,13 @@ vigie_module(actors/loop DEPS messages/types PUBLIC_EXTERNAL caf_core)
 vigie_module(actors/host FOLDERS base cluster storage clients queries alone actor
              DEPS messages/types messages/codec actors/core/room actors/core/views actors/core/kpi
              actors/core/search actors/core/replica actors/core/transport actors/core/budget storage/journal
-             ops/telemetry PRIVATE_DEPS actors/loop actors/core/delivery
+             ops/telemetry PRIVATE_DEPS actors/loop actors/core/delivery messages/workflow
              EXTERNAL PkgConfig::sodium Threads::Threads ZLIB::ZLIB
              PUBLIC_EXTERNAL caf_core)
 
 vigie_module(actors/role DEPS actors/core/subscription actors/loop)
 vigie_module(actors/reader DEPS actors/role)
-vigie_module(actors/regulator DEPS actors/role)
+vigie_module(actors/regulator DEPS actors/role PRIVATE_DEPS actors/core/room)
 vigie_module(actors/queue DEPS actors/role PUBLIC_EXTERNAL absl::btree)
 vigie_module(actors/delivery DEPS messages/types actors/core/delivery PRIVATE_DEPS actors/loop ops/telemetry
              PUBLIC_EXTERNAL caf_core)
@@ -146,7 +146,7 @@ vigie_program(vigie-pdf nodes/pdf/program DEPS nodes/pdf ops/telemetry storage/f
 # From HL7 messages to commands, and the MLLP sockets that carry them.
 vigie_module(nodes/hospital FOLDERS plan memory intake alone
              DEPS messages/replies config/settings ops/telemetry messages/hl7 actors/core/delivery
-             actors/core/room PRIVATE_DEPS config/zones storage/files EXTERNAL PkgConfig::sodium)
+             actors/core/room PRIVATE_DEPS config/zones messages/workflow storage/files EXTERNAL PkgConfig::sodium)
 vigie_module(nodes/mllp DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
              nodes/hospital nodes/pdf PRIVATE_DEPS storage/files EXTERNAL OpenSSL::SSL Threads::Threads)
 vigie_module(nodes/client DEPS messages/types config/settings nodes/link PRIVATE_DEPS messages/codec storage/files
@@ -163,6 +163,10 @@ if(NOT VIGIE_SANITIZE)
   target_compile_definitions(vigied PRIVATE VIGIE_TCMALLOC)
 endif()
 
+# Generated pasts, for the demonstration and `ops/check life`.
+vigie_module(nodes/history DEPS actors/core/room storage/journal PRIVATE_DEPS storage/rocks
+             PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
+
 # The command line.
 vigie_module(nodes/vigie/common DEPS messages/replies messages/codec messages/hl7 config/settings config/zones nodes/link nodes/client
              storage/files PRIVATE_DEPS messages/workflow PUBLIC_EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json PkgConfig::sodium)
@@ -172,7 +176,7 @@ vigie_module(nodes/vigie/console DEPS nodes/vigie/text)
 vigie_module(nodes/vigie/query DEPS nodes/vigie/text nodes/audit
              PRIVATE_DEPS messages/calendar storage/rocks nodes/mllp)
 vigie_module(nodes/vigie/admin DEPS nodes/vigie/text nodes/hospital
-             PRIVATE_DEPS nodes/invitation nodes/mllp actors/core/search actors/core/replica storage/rocks)
+             PRIVATE_DEPS nodes/history nodes/invitation nodes/mllp actors/core/search actors/core/replica storage/rocks)
 include(VigieSamples)
 vigie_module(nodes/vigie/journal DEPS nodes/vigie/common actors/core/room actors/core/kpi actors/core/replica
              storage/rocks)

@@ -1,9 +1,10 @@
 #!/usr/bin/python3
-"""ops/reference.py: rewrites the lists of ops/docs/json-keys.md and ops/docs/waits.md from the sources.
+"""ops/reference.py: rewrites the lists of json-keys.md, waits.md and bounds.md in ops/docs from the sources.
 
 A marker on a line of its own generates the lines up to the next empty one:
   <!--replies:QUERY=STRUCT,...-->  for each struct of messages/replies, what its OpenAPI schema omits
   <!--waits:MACRO-->               a table of the rows of waits.inc that use WAIT or TASK_WAIT
+  <!--bounds:MACRO-->              likewise of bounds.inc, with the values of the constants
 A marker inside a line generates the `keys`, separated by commas, that follow it:
   <!--struct:STRUCT-->         those of a struct in messages/replies
   <!--code:FILE:NAME,...-->    those that these functions or classes of FILE.cpp write
@@ -11,6 +12,7 @@ A marker inside a line generates the `keys`, separated by commas, that follow it
 """
 import csv
 import functools
+import math
 import re
 import sys
 from collections.abc import Iterable, Iterator
@@ -19,12 +21,18 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[1]
 PAGE = ROOT / "ops/docs/json-keys.md"
 WAITS_PAGE = ROOT / "ops/docs/waits.md"
+BOUNDS_PAGE = ROOT / "ops/docs/bounds.md"
+LIMITS = ROOT / "messages/types/base/limits.hpp"
 sys.dont_write_bytecode = True
 sys.path.append(str(ROOT / "messages/replies/generator"))
 from reply_headers import Member, Replies, Struct  # noqa: E402
 
 BLOCK = re.compile(r"(?m)^<!--replies:(\S+)-->\n(?:.+\n)*")
 WAITS = re.compile(r"(?m)^<!--waits:(\w+)-->\n(?:.+\n)*")
+BOUNDS = re.compile(r"(?m)^<!--bounds:(\w+)-->\n(?:.+\n)*")
+BOUND_COLUMNS = {"WATCHED": ["Table", "Ticket at (%)", "Counts", "Refused when full", "Remedy"],
+                 "DROPS": ["Counts", "What is dropped"], "REFUSES": ["Limits", "Beyond it"],
+                 "PACES": ["Limits", "The rest"]}
 INLINE = re.compile(r"<!--(struct|code|op):(\S+?)-->(?:`\w+`(?:, `\w+`)*)?")
 #: After `{"word",` these show a list of words or a table of their meanings, and not a JSON value.
 NOT_A_VALUE = r'\s*(?:"[^"]*",|"[^"]*\s[^"]*"\}|[A-Z]\w+::\w+\}|\w+_help,|"en"\})'
@@ -130,6 +138,30 @@ def wait_table(marker: re.Match[str]) -> str:
     return "\n".join([*lines, ""])
 
 
+def constants_in(path: Path) -> dict[str, str]:
+    return dict(re.findall(r"constexpr [\w:]+ (\w+) =\s+([^;]+);", path.read_text("utf-8")))
+
+
+def bound_text(bound: str) -> str:
+    """The name and value of a constant in limits.hpp, or of FILE:NAME."""
+    file, _, name = bound.rpartition(":")
+    path, = [*(ROOT / "actors").rglob(file), *(ROOT / "messages").rglob(file)] if file else [LIMITS]
+    product, _, shift = re.sub("['u]", "", constants_in(path)[name]).partition("<<")
+    value = math.prod(map(int, product.split("*"))) << int(shift or 0)
+    for unit, size in (("MiB", 1 << 20), ("KiB", 1 << 10)):
+        if "_bytes" in name and value % size == 0:
+            return f"`{name}` {value // size} {unit}"
+    return f"`{name}` {value:,}"
+
+
+def bound_table(marker: re.Match[str]) -> str:
+    columns = [*BOUND_COLUMNS[marker[1]], "Bound"]
+    rows = [[*cells, "; ".join(map(bound_text, bounds.split()))]
+            for bounds, *cells in macro_rows("actors/core/views/bounds.inc", marker[1])]
+    lines = [f"| {' | '.join(row)} |" for row in (columns, *rows)]
+    return "\n".join([f"<!--bounds:{marker[1]}-->", lines[0], "|---" * len(columns) + "|", *lines[1:], ""])
+
+
 def regenerated(page: str) -> str:
     """A marker that names nothing in the sources raises KeyError."""
     replies = ReplyKeys()
@@ -151,11 +183,11 @@ def regenerated(page: str) -> str:
             raise KeyError(name)
         return f"<!--{kind}:{name}-->{quoted(keys)}"
 
-    return INLINE.sub(inline, BLOCK.sub(block, WAITS.sub(wait_table, page)))
+    return INLINE.sub(inline, BLOCK.sub(block, WAITS.sub(wait_table, BOUNDS.sub(bound_table, page))))
 
 
 if __name__ == "__main__":
     if sys.argv[1:]:
         sys.exit(__doc__)
-    for target in (PAGE, WAITS_PAGE):
+    for target in (PAGE, WAITS_PAGE, BOUNDS_PAGE):
         target.write_text(regenerated(target.read_text("utf-8")), "utf-8")

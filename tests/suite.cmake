@@ -63,6 +63,7 @@ vigie_test(cost WORDS_OF nodes/hospital actors/core/room nodes/office/sheets
 vigie_program(vigie-bench tests/bench DEPS nodes/client config/settings nodes/link storage/rocks tests/ports
               nodes/search messages/hl7
               EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json)
+vigie_program(vigie-age tests/bench/ageing DEPS nodes/history nodes/hospital nodes/vigie/journal)
 
 # The independent checker (ops/verify) shares only the message types and the codec with the product. Its dump
 # program alone reads journals.
@@ -145,7 +146,7 @@ vigie_script_test(ops/layers ops/layers_test e2e 300)
 vigie_script_test(ops/lint ops/lint_test.py e2e 180)
 
 # Tests with real processes. Every NAME_test.py under tests/e2e is the test e2e/NAME.
-set(programs vigied vigie vigie-data vigie-board vigie-pdf vigie-pacs vigie-verify vigie-journal-dump vigie-forge
+set(programs vigied vigie vigie-data vigie-board vigie-pdf vigie-pacs vigie-verify vigie-journal-dump vigie-forge vigie-age
              vigie-history vigie-bench vigie-faulty-client vigie-client vigie-reader-probe vigie-example-reader)
 add_custom_target(programs DEPENDS ${programs})
 file(GLOB_RECURSE files CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/tests/e2e/*_test.py")

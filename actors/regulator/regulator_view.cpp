@@ -2,7 +2,10 @@
 
 #include <algorithm>
 #include <iterator>
+#include <limits>
 #include <utility>
+
+#include "actors/core/room/idle.hpp"
 
 namespace vigie::actors {
 namespace {
@@ -78,12 +81,15 @@ bool RegulatorView::wants(const Event& event) {
 }
 
 RegulatorView::Rank RegulatorView::rank_of(const Event& request) {
-  const bool is_asked_vital =
-      request.card && has(request.card->flags, ExamFlag::asked_stat | ExamFlag::urgency_lowered);
-  const std::int64_t arrival = request.card ? request.card->received_at.value : 0;
+  std::int64_t arrival = request.card ? request.card->received_at.value : 0;
+  // Week-old routine requests come last in their rank, so that they hide no new one.
+  const bool is_old = arrival > 0 && request.at - FedTime{arrival} >= room::idle_after;
+  const RequestRank rank = request_rank(request.urgency, request.card.get());
+  const bool is_routine = rank > RequestRank::p1;
+  if (is_old && is_routine && request.state != ExamState::held)
+    arrival = std::numeric_limits<std::int64_t>::max() - arrival;
   // Most announced exams are never taken up, so the newest come first.
-  return {is_asked_vital ? Urgency::p0 : request.urgency,
-          request.state == ExamState::held ? -arrival : arrival, request.exam};
+  return {rank, request.state == ExamState::held ? -arrival : arrival, request.exam};
 }
 
 void RegulatorView::Window::balance(std::vector<ExamId>& entered) {

@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "actors/core/subscription/role_view.hpp"
+#include "messages/types/protocol/request_rank.hpp"
 
 namespace vigie::actors {
 
@@ -36,7 +37,7 @@ class RegulatorView final : public subscription::RoleView {
   using Hospital = std::optional<subscription::Topic>;  ///< nullopt: all of them
   /// The first is the most urgent.
   struct Rank {
-    Urgency urgency;
+    RequestRank rank;
     std::int64_t turn;
     ExamId exam;
     auto operator<=>(const Rank&) const = default;

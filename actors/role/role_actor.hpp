@@ -112,7 +112,9 @@ class RoleActor : public RoleHandle::base {
   void record(const subscription::Showing& showing) {
     const AuditedExam exam =
         showing.card ? audited(*showing.card) : AuditedExam{showing.exam, showing.hospital};
-    audit_.record(showing.to, {.what = showing.card ? "card" : "event", .exams = {&exam, 1}});
+    audit_.record(showing.to, {.what = showing.card ? "card" : "event",
+                               .exams = {&exam, 1},
+                               .is_worklist = showing.card != nullptr});
   }
 
   subscription::Publisher publisher_;

@@ -109,40 +109,66 @@ bool is_recoded_to_protocol(const Procedure& known, const Procedure& stated,
          !are_opposed(injection_of(*protocol), stated.injection);
 }
 
+/// A changed procedure. Its other fields may be left over from an earlier message, so the two acts
+/// (code and wording) are also compared alone.
+struct ProcedureChange {
+  const Procedure &known, &stated;
+  const Protocol* protocol;
+  Procedure known_act = completed({known.code, known.wording});
+  Procedure stated_act = completed({stated.code, stated.wording});
+
+  bool has_other_modality() const {
+    const Modality expected =
+        known.modality == Modality::unknown && protocol ? protocol->modality : known.modality;
+    if (are_different(expected, stated.modality)) return true;
+    return known_act.modality != stated_act.modality &&
+           are_different(expected, stated_act.modality);
+  }
+
+  bool has_other_region() const {
+    const bool changes_only_region =
+        known.region != stated.region && known.wording == stated.wording;
+    if (changes_only_region && is_outside(known, stated.region)) return true;
+    const bool has_other_parts =
+        have_different_parts(known, stated) || have_different_parts(known_act, stated_act);
+    if (has_other_parts && !follows_protocol(known, stated, protocol)) return true;
+    // Without a known part, only the protocol says what is scanned.
+    return known.parts.empty() && protocol && is_outside(stated, protocol->region);
+  }
+
+  bool is_same_act() const {
+    if (known.wording.empty() || stated.wording.empty()) return true;
+    if (normalised(known.wording) == normalised(stated.wording)) return true;
+    return !known.code.empty() && normalised(known.code) == normalised(stated.code);
+  }
+
+  bool is_comparable() const {
+    if (stated_act.parts.empty()) return false;
+    if (!known.parts.empty()) return true;
+    return protocol && protocol->region != Region::unknown;
+  }
+
+  /// @param found The impact of the differences that were recognised.
+  bool needs_person(Impact found) const {
+    if (protocol) {
+      if (std::ranges::count(protocol->procedure_codes, stated.code) > 0) return false;
+      // Another national code is another act, even if the wording shows no difference.
+      if (has_other_national_code(known, stated) && found != Impact::stop) return true;
+    }
+    return !is_same_act() && !is_comparable();
+  }
+};
+
 void compare_procedures(const Procedure& known, const Procedure& stated, const Protocol* protocol,
                         std::vector<Change>& out) {
   if (is_recoded_to_protocol(known, stated, protocol)) return;
   const auto first = std::ssize(out);
-  // The other fields may be left over from an earlier message, so the acts are also compared alone.
-  const Procedure known_act = completed({known.code, known.wording}),
-                  stated_act = completed({stated.code, stated.wording});
-  const Modality expected =
-      known.modality == Modality::unknown && protocol ? protocol->modality : known.modality;
-  const bool is_other_act_modality =
-      known_act.modality != stated_act.modality && are_different(expected, stated_act.modality);
-  if (are_different(expected, stated.modality) || is_other_act_modality)
-    out.push_back({Difference::other_modality});
-  const bool is_moved = known.region != stated.region && is_outside(known, stated.region) &&
-                        known.wording == stated.wording;
-  const bool has_other_parts =
-      have_different_parts(known, stated) || have_different_parts(known_act, stated_act);
-  if (is_moved || (has_other_parts && !follows_protocol(known, stated, protocol)) ||
-      (known.parts.empty() && protocol && is_outside(stated, protocol->region))) {
-    out.push_back({Difference::other_region});
-  }
+  const ProcedureChange change{known, stated, protocol};
+  if (change.has_other_modality()) out.push_back({Difference::other_modality});
+  if (change.has_other_region()) out.push_back({Difference::other_region});
   if (const auto difference = injection_difference(known, stated, protocol))
     out.push_back({*difference});
-  const bool is_same_act =
-      known.wording.empty() || stated.wording.empty() ||
-      normalised(known.wording) == normalised(stated.wording) ||
-      (!known.code.empty() && normalised(known.code) == normalised(stated.code));
-  const bool is_comparable =
-      !stated_act.parts.empty() &&
-      (!known.parts.empty() || (protocol && protocol->region != Region::unknown));
-  const bool is_listed = protocol && std::ranges::count(protocol->procedure_codes, stated.code) > 0;
-  const bool is_recoded = protocol && has_other_national_code(known, stated) &&
-                          assess({out.begin() + first, out.end()}).impact != Impact::stop;
-  if (!is_listed && (is_recoded || (!is_same_act && !is_comparable)))
+  if (change.needs_person(assess({out.begin() + first, out.end()}).impact))
     out.push_back({Difference::unknown_procedure});
 }
 

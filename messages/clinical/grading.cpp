@@ -62,19 +62,32 @@ void add_severity(Terms terms, Hazard& hazard) {
   if (is_severe && hazard.grade == Grade::present) hazard.grade = Grade::severe;
 }
 
-void add_unknown_words(Terms terms, Hazard& hazard) {
+namespace {
+
+/// Whether a word that is not understood could change what the hazard means.
+bool depends_on_wording(const Hazard& hazard) {
+  if (hazard.grade < Grade::present) return true;                          // the word may affirm it
+  if (hazard.kind == HazardKind::implant) return hazard.subjects.empty();  // it may name the device
+  return hazard.kind == HazardKind::allergy || hazard.kind == HazardKind::precaution;
+}
+
+bool is_unknown_for(const Hazard& hazard, const Term& term) {
   constexpr std::size_t code_digits_min = 5;
-  const bool is_open = hazard.kind == HazardKind::allergy ||
-                       hazard.kind == HazardKind::precaution || hazard.grade < Grade::present ||
-                       (hazard.kind == HazardKind::implant && hazard.subjects.empty());
+  if (term.is(Sense::other)) return term.word.size() > 1;
+  // A long number is a code, unless it belongs to a renal measurement.
+  if (term.is(Sense::number))
+    return term.word.size() >= code_digits_min && hazard.renal_percent == 0;
+  if (!term.is(Sense::subject, Sense::topic, Sense::hint)) return false;
+  return term.kind != hazard.kind && term.stance != Stance::denied;
+}
+
+}  // namespace
+
+void add_unknown_words(Terms terms, Hazard& hazard) {
+  const bool is_open = depends_on_wording(hazard);
   bool is_added = false;
   for (const Term& term : terms) {
-    const bool is_foreign = term.is(Sense::subject, Sense::topic, Sense::hint) &&
-                            term.kind != hazard.kind && term.stance != Stance::denied;
-    const bool is_unknown = (term.is(Sense::other) && term.word.size() > 1) || is_foreign ||
-                            (term.is(Sense::number) && term.word.size() >= code_digits_min &&
-                             hazard.renal_percent == 0);
-    if (is_unknown && (is_open || is_added)) add_word(hazard, term.word);
+    if ((is_open || is_added) && is_unknown_for(hazard, term)) add_word(hazard, term.word);
     if (!term.is(Sense::filler)) is_added = term.is(Sense::also, Sense::except);
   }
 }

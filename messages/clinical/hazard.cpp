@@ -30,13 +30,15 @@ Grade grade_of_term(const Term& term, HazardKind kind, bool has_result) {
   const bool is_result =
       term.is(Sense::number, Sense::unit, Sense::above, Sense::below, Sense::normal,
               Sense::abnormal, Sense::high, Sense::low, Sense::detail);
-  const bool is_understood = is_punctuation(term) || (has_result && is_result) ||
-                             term.is_about(kind) ||
-                             term.is(Sense::hazard, Sense::measure, Sense::denial, Sense::no,
-                                     Sense::without, Sense::nothing, Sense::either, Sense::also) ||
-                             (term.is(Sense::negative) && term.stance == Stance::affirmed) ||
-                             (term.has_kind() && term.stance == Stance::denied);
-  return is_understood ? Grade::absent : Grade::possible;
+  if (has_result && is_result) return Grade::absent;  // graded with its measurement
+  // These only name the hazard, or join and negate other terms.
+  if (is_punctuation(term) || term.is_about(kind)) return Grade::absent;
+  if (term.is(Sense::hazard, Sense::measure, Sense::denial, Sense::no, Sense::without,
+              Sense::nothing, Sense::either, Sense::also))
+    return Grade::absent;
+  if (term.is(Sense::negative) && term.stance == Stance::affirmed) return Grade::absent;
+  if (term.has_kind() && term.stance == Stance::denied) return Grade::absent;
+  return Grade::possible;  // a word that is not understood never counts as safe
 }
 
 /// A denial of the hazard itself. "Pas d'iode" and "sans choc" are none, nor is "pas d'allergie" of
@@ -195,6 +197,20 @@ Hazard read_answer(HazardKind kind, Terms label, std::vector<Term> answer, Patie
   return out;
 }
 
+bool separates_statements(const Term& term, HazardKind kind) {
+  if (term.word == ",")
+    return term.is(Sense::stop) || kind != HazardKind::implant;  // a label may list devices
+  return term.is(Sense::stop) || term.word == "-";
+}
+
+/// Whether the term says more than the label of a question would.
+bool states_something(const Term& term, bool follows_measure) {
+  if (term.is(Sense::yes, Sense::number, Sense::reaction) || term.is_severe) return true;
+  if (term.is(Sense::hazard) && term.kind != HazardKind::allergy) return true;
+  if (follows_measure) return false;  // the rest of the measurement's name
+  return term.is(Sense::other) || !term.name.empty();
+}
+
 /// The colon that ends the label of "Pacemaker : Non". In "iode, latex : non" and "iode (choc :
 /// non)" it ends only the last part, and there is no label.
 const Term* label_end(HazardKind kind, Terms terms) {
@@ -202,14 +218,12 @@ const Term* label_end(HazardKind kind, Terms terms) {
   bool has_content = false, is_measure = false;
   for (const Term& term : terms) {
     if (term.is(Sense::colon)) return depth == 0 ? &term : nullptr;
-    depth += term.word == "(" ? 1 : term.word == ")" ? -1 : 0;
-    const bool separates = term.is(Sense::stop) || term.word == "-" ||
-                           (term.word == "," && kind != HazardKind::implant);
-    if (term.word == ";" || (depth == 0 && separates && has_content)) break;
+    if (term.word == ";") break;
+    if (term.word == "(") ++depth;
+    if (term.word == ")") --depth;
+    if (depth == 0 && has_content && separates_statements(term, kind)) break;
     is_measure |= term.is(Sense::measure);
-    has_content |= term.is(Sense::yes, Sense::number, Sense::reaction) || term.is_severe ||
-                   (term.is(Sense::hazard) && term.kind != HazardKind::allergy) ||
-                   (!is_measure && (term.is(Sense::other) || !term.name.empty()));
+    has_content |= states_something(term, is_measure);
   }
   return nullptr;
 }

@@ -80,6 +80,7 @@ bool read_list_name(std::string_view list, LexiconRow& row) {
   row.modality = modality_of(name);
   row.side = side_of(name);
   if (list == "part") return read_parts(row);
+  if (list == "pathway" || list == "pathway technique") return !name.empty();
   if (list == "contrast") return read_position(contrast_names, name, row.contrast);
   if (list == "modality" || list == "modality field")
     return row.modality != Modality::unknown || name == "none";

@@ -17,18 +17,21 @@ const LexiconRow* described_relative(Terms terms, std::size_t at) {
   while (before(1).is_word("PORTEUR", "PORTEUSE", "D", "DE", "UN", "UNE")) --at;
   const LexiconRow *relative = row_of_word("relative", before(1).word),
                    *adjective = row_of_word("describes a person", terms[at].word);
+  if (!relative || !adjective) return nullptr;
   // In "avec son mari enceinte", the gender shows that the patient is meant.
-  if (!relative || !adjective || (kind != HazardKind::allergy && relative->name != adjective->name))
-    return nullptr;
+  if (kind != HazardKind::allergy && relative->name != adjective->name) return nullptr;
   const bool has_possessive = before(2).is_word("SA", "SON");
-  if (before(has_possessive ? 3 : 2).is(Sense::stop, Sense::pause, Sense::colon)) {
-    const bool may_be_patient =
-        before(1).is_word("FILLE", "FILS") ||
-        (!has_possessive && kind == HazardKind::pregnancy && before(1).is_word("MERE", "MAMAN"));
-    return may_be_patient ? nullptr : relative;
+  const bool begins_phrase =
+      before(has_possessive ? 3 : 2).is(Sense::stop, Sense::pause, Sense::colon);
+  if (begins_phrase) {
+    // "Fille allergique" and "mère enceinte" may describe the patient.
+    if (before(1).is_word("FILLE", "FILS")) return nullptr;
+    const bool is_mother = !has_possessive && before(1).is_word("MERE", "MAMAN");
+    return is_mother && kind == HazardKind::pregnancy ? nullptr : relative;
   }
+  if (kind == HazardKind::allergy) return nullptr;  // "allergique" has no gender
   const bool accompanies = before(3).is_word("AVEC") || before(4).begins_with("ACCOMPAGN");
-  return has_possessive && kind != HazardKind::allergy && accompanies ? relative : nullptr;
+  return has_possessive && accompanies ? relative : nullptr;
 }
 
 /// What follows "mère allergique à l'iode" may be about the patient again.

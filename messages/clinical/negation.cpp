@@ -106,13 +106,15 @@ bool denies_earlier(Terms terms, std::size_t at, const Term& term, bool is_asked
   if (one.is(Sense::no)) return ends || (is_asked && next.is(Sense::hazard, Sense::measure));
   // "Insuffisance rénale : sans" may ask for a scan without contrast.
   if (one.word == "SANS" && term.kind == HazardKind::renal) return false;
-  if (one.is(Sense::without))
-    return ends || (is_asked && next.is(Sense::hazard) && next.kind == term.kind);
-  // "Pacemaker RAS" and "grossesse RAS" say that all is well with it.
-  const bool is_nil = one.is(Sense::nothing) || (one.is(Sense::denial) && one.kind == term.kind) ||
-                      (one.word == "0" && ends);
-  return is_nil &&
-         (is_asked || (term.kind == HazardKind::allergy && at > 0 && &terms[at - 1] == &term));
+  const bool repeats_hazard = next.is(Sense::hazard) && next.kind == term.kind;
+  if (one.is(Sense::without)) return ends || (is_asked && repeats_hazard);
+  const bool is_own_denial = one.is(Sense::denial) && one.kind == term.kind;
+  const bool is_zero = one.word == "0" && ends;
+  if (!one.is(Sense::nothing) && !is_own_denial && !is_zero) return false;
+  if (is_asked) return true;
+  // "Allergies RAS" denies, but "pacemaker RAS" and "grossesse RAS" say that all is well with it.
+  const bool is_adjacent = at > 0 && &terms[at - 1] == &term;
+  return term.kind == HazardKind::allergy && is_adjacent;
 }
 
 /// "Allergie : non", "grossesse exclue", "pacemaker ?", "allergies non renseignées".

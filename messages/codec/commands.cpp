@@ -39,7 +39,9 @@ RECORD(Assessment, schema::Assessment,
   VALUE(changes_filing, ChangesFiling)
   VALUE(has_new_text, HasNewText)
   VALUE(new_hazards, NewHazards)
-  VALUE(lifted_hazards, LiftedHazards))
+  VALUE(lifted_hazards, LiftedHazards)
+  VALUE(sets_vital_cue, SetsVitalCue)
+  ENUM(vital_cue, VitalCue))
 
 RECORD(Checklist, schema::Checklist,
   ENUM(allergy, Allergy)
@@ -326,8 +328,14 @@ RECORD(ReviseReport, schema::ReviseReport,
   VALUE(seen, Seen)
   VALUE(revision, Revision))
 
-RECORD(AckCritical, schema::ExamRef,
-  FLAT(exam))
+RECORD(ExamRef, schema::AckCritical::Exam,
+  VALUE(id, Id)
+  OMIT_IF(x.key == OrderKey{}, IF_PRESENT(Key, STRUCT(key, Key)))
+  GROUP(patient, Patient))
+
+RECORD(AckCritical, schema::AckCritical,
+  GROUP(exam, Exam)
+  VALUE(seen, Seen))
 
 RECORD(CloseTask, schema::CloseTask,
   VALUE(exam, Exam)

@@ -66,7 +66,8 @@ RECORD(ExamCard, schema::ExamCard,
   OMIT_EMPTY(DATA_LIST(answers, Answers, limits::answers_count, limits::answer_bytes, Answer))
   VALUE(revision, Revision)
   VALUE(unacked, Unacked)
-  VALUE(in_progress, InProgress))
+  VALUE(in_progress, InProgress)
+  ENUM(vital_cue, VitalCue))
 // clang-format on
 
 static std::shared_ptr<const ExamCard> read_card(schema::ExamCard::Reader wire) {

@@ -102,9 +102,10 @@ bool is_part_of(std::string_view some, std::string_view all) {
 
 /// "BEBE A" and "BEBE B", "JUMEAU1" and "JUMEAU2".
 bool are_ranked_apart(std::string_view a, std::string_view b) {
-  return a != b && a.size() > 2 && a.size() == b.size() &&
-         b.starts_with(a.substr(0, a.size() - 1)) &&
-         (support::is_digit(a.back()) || support::is_digit(b.back()) || a[a.size() - 2] == ' ');
+  if (a == b || a.size() <= 2 || a.size() != b.size()) return false;
+  if (!b.starts_with(a.substr(0, a.size() - 1))) return false;  // only the rank may differ
+  if (support::is_digit(a.back()) || support::is_digit(b.back())) return true;
+  return a[a.size() - 2] == ' ';  // a letter is a rank only if it stands alone
 }
 
 bool may_be_given(const std::string& one, const std::string& other) {

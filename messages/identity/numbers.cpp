@@ -45,23 +45,23 @@ bool has_digits(const Patient& patient, const std::string& number) {
 
 Numbers compare_numbers(const Patient& one, const Patient& other) {
   const PatientNumber a = own_number(one), b = own_number(other);
-  if ((!a.number.empty() && a.number == b.number && !issuers_differ(a, b)) ||
-      lists(one.former_numbers, b) || lists(other.former_numbers, a))
-    return Numbers::own;
+  const auto agree = [](std::string_view x, std::string_view y) { return !x.empty() && x == y; };
+  if (agree(a.number, b.number) && !issuers_differ(a, b)) return Numbers::own;
+  // A merge has retired one of the two numbers.
+  if (lists(one.former_numbers, b) || lists(other.former_numbers, a)) return Numbers::own;
+  if (agree(one.ins, other.ins)) return Numbers::ins;
   // A scanner may have the INS as its patient number.
-  if ((!one.ins.empty() && (one.ins == other.ins || one.ins == b.number)) ||
-      (!other.ins.empty() && other.ins == a.number))
-    return Numbers::ins;
+  if (agree(one.ins, b.number) || agree(other.ins, a.number)) return Numbers::ins;
   if (!a.number.empty() && !b.number.empty()) {
-    if (has_digits(one, b.number) || has_digits(other, a.number) || lists(one.numbers, b) ||
-        lists(other.numbers, a))
-      return Numbers::weak;
+    // The same digits in another spelling, or a secondary number, may be a coincidence.
+    if (has_digits(one, b.number) || has_digits(other, a.number)) return Numbers::weak;
+    if (lists(one.numbers, b) || lists(other.numbers, a)) return Numbers::weak;
     // If one issuer has numbered them apart, a number that both list is a relative's.
     if (!issuers_differ(a, b)) return Numbers::different;
     if (overlap(one.numbers, other.numbers)) return Numbers::weak;
   }
   if (differ(one.ins, other.ins)) return Numbers::different;
-  return !one.who.visit.empty() && one.who.visit == other.who.visit ? Numbers::stay : Numbers::none;
+  return agree(one.who.visit, other.who.visit) ? Numbers::stay : Numbers::none;
 }
 
 // A study has no PID and never an issuer, but takes its number from the scanner's worklist.

@@ -5,7 +5,9 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
+#include "messages/replies/expiries.hpp"
 #include "messages/replies/reply.hpp"
 #include "messages/types/base/ids.hpp"
 
@@ -21,6 +23,10 @@ struct DirectoryPart {
   std::optional<std::string> part = {};
   std::optional<KeyId> id = {};               ///< Of the key.
   std::optional<std::int64_t> until_ms = {};  ///< With `id`: when that key expires; 0: never.
+  /// With `key=own`: what else the user must have renewed.
+  std::optional<std::vector<Expiry>> expiries = {};
+  /// For an administrator's argument `accounts`: the keys that are board accounts.
+  std::optional<std::vector<KeyId>> accounts = {};
 };
 
 }  // namespace vigie::replies

@@ -34,6 +34,10 @@ struct TaskRow {
   std::string phone = {};                 ///< The number to call. @sparse
   std::optional<std::string> alert = {};  ///< @board @optional @ref Alert
   std::optional<bool> may_close = {};     ///< With `role`. @board @optional
+  /// For `phoned_before`: the exams that this one may duplicate. @sparse
+  std::vector<ExamNumber> twins = {};
+  /// No number or full identity links it to those exams, so it needs no alarm. @sparse @tracked
+  bool only_similar = false;
   Extras extras = {};
 };
 
@@ -94,6 +98,8 @@ struct ExamRow {
   std::optional<ExamNumber> shared_exam;
   /// What it waits for. A list's row has only the waits that are due or deferred. @sparse @tracked
   std::vector<WaitRow> waits;
+  /// Its last activity, if that was over a week ago. It then alerts nobody. @tracked
+  std::optional<UtcTime> idle_since;
   /// Instructions to the hospital, oldest first. A list's row has only the pending ones. @sparse
   std::vector<InstructionRow> to_hospital;
   std::optional<CriticalRow> critical_result;
@@ -119,6 +125,9 @@ struct ExamRow {
   std::optional<std::vector<Action>> actions;
   std::optional<std::string> name;          ///< What every screen calls the exam. @board @optional
   std::optional<std::string> name_english;  ///< On English screens. @board @optional
+  /// What a caller to the technologist must know of the scan: a name of the label group `code`.
+  /// @board @optional
+  std::optional<std::string> call_warning;
   /// Added by `vigie` while the centre works alone: the exam's `changes` in `local`. @no_api
   std::optional<std::vector<std::string>> stored_changes;
   Extras extras;
@@ -141,8 +150,9 @@ struct ExamList {
   /// Their numbers by urgency, then by state. @optional
   std::map<Urgency, std::map<ExamState, std::uint32_t>> counts;
   std::vector<ExamRow> exams;
-  std::optional<UtcTime> now;        ///< @board
-  std::optional<std::size_t> total;  ///< The number of rows before paging. @board
+  std::optional<std::string> only_hospital;  ///< Set if the caller sees only this hospital's exams.
+  std::optional<UtcTime> now;                ///< @board
+  std::optional<std::size_t> total;          ///< The number of rows before paging. @board
   Extras extras;
 };
 

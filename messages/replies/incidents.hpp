@@ -173,6 +173,14 @@ struct FeedRow {
   Extras extras = {};
 };
 
+/// A table that refuses new rows once it is full (ops/docs/bounds.md).
+struct TableUse {
+  std::string table;
+  std::uint64_t used = 0;
+  std::uint64_t limit = 0;
+  Extras extras = {};
+};
+
 struct Incidents {
   LogIndex as_of;
   bool complete = true;           ///< False if a list was cut at 1,000.
@@ -198,6 +206,8 @@ struct Incidents {
   std::vector<HealthFinding> findings;  ///< Of disks, certificates, boards and gateways. @sparse
   /// The waits that are due. A node of an earlier release omits the key.
   std::optional<std::vector<WaitGroup>> waits;
+  std::optional<IdleExams> idle;  ///< A node of an earlier release omits the key.
+  std::vector<TableUse> filling;  ///< The tables that are nearly full. @sparse
   /// Only in a local room. Unsigned exams whose transfer to the shared room has not ended.
   std::optional<std::vector<MovedIncident>> moved;
   std::optional<std::vector<FeedRow>> feeds;  ///< Only with the argument `feeds`. @no_api

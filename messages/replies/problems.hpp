@@ -17,6 +17,17 @@ struct HealthFinding {
   std::string kind;  ///< As in a problem.
   std::string subject = {};
   std::string centre = {};
+  std::optional<UtcTime> until = {};  ///< When a certificate ends.
+  Extras extras = {};
+};
+
+/// Exams that cannot close by themselves, and to which nothing has happened for a week.
+struct IdleExams {
+  std::uint32_t count = 0;
+  std::uint32_t urgent = 0;  ///< Those that would page if they were not idle.
+  /// Exams that have been idle, or had an unsettled critical result, for longer than `keep_closed`.
+  std::uint32_t beyond_retention = 0;
+  UtcTime since;  ///< The last activity of the oldest.
   Extras extras = {};
 };
 
@@ -38,9 +49,10 @@ struct Problem {
   std::string scope;    ///< `federation`, or the only centre that can see the repair.
   std::string phone;    ///< The hospital's; on a board also the centre's.
   std::optional<Urgency> urgency;
-  std::string feed;    ///< Of an HL7 link.
-  std::string reason;  ///< That link's `cause`.
-  UtcTime since;       ///< Empty if unknown.
+  std::string feed;              ///< Of an HL7 link.
+  std::string reason;            ///< That link's `cause`.
+  UtcTime since;                 ///< Empty if unknown.
+  std::optional<UtcTime> until;  ///< When the subject ends or ended.
   std::string what;
   std::string step;     ///< What to do next.
   std::string runbook;  ///< Its path in the manual.

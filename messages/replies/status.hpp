@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "messages/replies/expiries.hpp"
 #include "messages/replies/local.hpp"
 #include "messages/replies/problems.hpp"
 #include "messages/replies/reply.hpp"
@@ -167,6 +168,9 @@ struct Status {
   /// Most dangerous first, for those who may ask for `incidents`. A local room contributes its 16
   /// most urgent waiting exams and changes of side. @optional
   std::vector<Outstanding> outstanding;
+  std::optional<IdleExams> idle;  ///< Only with the argument `idle`. @no_api
+  /// What ends soon or has ended. Users who do not run the service get only their own.
+  std::optional<std::vector<Expiry>> expiries;
   std::optional<std::vector<Problem>> problems;  ///< Added by `vigie`. @no_api
   std::optional<UtcTime> now;                    ///< @board
   Extras extras;

@@ -574,7 +574,7 @@ struct Command {
     answerCancel @41 :AnswerCancel;
     tellResult @42 :TellResult;
     reviseReport @43 :ReviseReport;
-    ackCritical @44 :ExamRef;
+    ackCritical @44 :AckCritical;
     # From the hospital, or from the person who phoned it.
     closeTask @45 :CloseTask;
     linkOrder @46 :LinkOrder;
@@ -668,6 +668,15 @@ enum Impact {
   # A regulator reviews the change, and the technologist or reader acknowledges it.
 }
 
+enum VitalCue {
+  # Which part of an order names a vital protocol.
+  none @0;
+  question @1;
+  # The request ranks directly after the vital ones.
+  procedure @2;
+  # The request ranks and alerts as a p0 does.
+}
+
 struct Assessment {
   # From level 10 on. The entry node sets it; clients leave it out.
   impact @0 :Impact;
@@ -683,6 +692,9 @@ struct Assessment {
   # 32 any other danger, 64 a critical value of another analyte. With 0, a stop applies to every protocol.
   liftedHazards @5 :UInt16;
   # Likewise, what the order no longer has.
+  setsVitalCue @6 :Bool;
+  # From level 12 on: `vitalCue` replaces the exam's.
+  vitalCue @7 :VitalCue;
 }
 
 enum Likeness {
@@ -1027,7 +1039,22 @@ struct TellResult {
   seen @3 :UInt64;
   # From level 12 on: the exam's `result_index` as the caller saw it. A newer result still needs its
   # call, and the reply is then `ok` with the reason `newer_result`. 0: the call covers every result,
-  # but a reader's call covers only their own critical marks.
+  # except a further critical finding of the last minute; a reader's call covers only their own marks.
+}
+
+struct AckCritical {
+  # The hospital has taken note of a critical result. Earlier releases send an ExamRef, which has the
+  # layout of this struct without `seen`.
+  exam :group {
+    id @0 :UInt64 $means(exam);
+    key @1 :OrderKey;
+    patient :group {
+      high @2 :UInt64;
+      low @3 :UInt64;
+    }
+  }
+  seen @4 :UInt64;
+  # As in TellResult: a newer critical mark needs an acknowledgement of its own.
 }
 
 struct ReviseReport {
@@ -1175,6 +1202,7 @@ struct CloseTask {
   # Otherwise it keeps its patient.
   seen @5 :UInt64;
   # For `unread_answer`: the exam's `result_index` as it was shown. A newer answer keeps its task. 0: all.
+  # For `critical_result`: as in TellResult.
 }
 
 struct LinkOrder {
@@ -1221,7 +1249,8 @@ struct AskRead {
   mandatory @5 :Bool;
   # The parent exam cannot be signed until this reading is done.
   question @6 :Text;
-  # Without patient data. At most `details`; 128 bytes below level 10.
+  # Refused with `bad_value` if it is empty or left out. Without patient data. At most `details`;
+  # 128 bytes below level 10.
 }
 
 struct TakeDuty {
@@ -2055,6 +2084,8 @@ struct ExamCard {
   inProgress @29 :Bool;
   # The hospital has reported the start of the scan but not its end, so images may be missing. In
   # JSON, this is the flag `in_progress`.
+  vitalCue @30 :VitalCue;
+  # Until a regulator has set the urgency. In JSON, the flag `vital_question` or `vital_procedure`.
 }
 
 enum EventKind {

@@ -23,6 +23,11 @@ std::string_view name_of(Concern concern) {
   return at < std::size(concern_names) ? concern_names[at] : "?";
 }
 
+std::string_view flag_name(VitalCue cue) {
+  if (cue == VitalCue::none) return "";
+  return cue == VitalCue::procedure ? "vital_procedure" : "vital_question";
+}
+
 std::vector<Concern> list_of(Concerns concerns) {
   std::vector<Concern> list;
   for (std::size_t i = 0; i < std::size(concern_names); ++i) {

@@ -53,6 +53,9 @@ enum class HazardTopic : std::uint8_t {
 };
 using HazardTopics = Set<HazardTopic>;
 
+/// Which part of an order names a vital protocol (T68).
+enum class VitalCue : std::uint8_t { none, question, procedure };
+
 struct Assessment {
   Impact impact = Impact::unassessed;
   Concerns concerns = {};  ///< of the differences that have this impact
@@ -61,6 +64,8 @@ struct Assessment {
   bool has_new_text = false;      ///< clinical text that the order did not have, whatever it says
   HazardTopics new_hazards = {};  ///< new or worse, whatever the protocol
   HazardTopics lifted_hazards = {};  ///< the order no longer has any of these
+  bool sets_vital_cue = false;       ///< the order had another cue before
+  VitalCue vital_cue = VitalCue::none;
 
   /// Keeps the higher impact, with its concerns.
   constexpr void add(const Assessment& other) {
@@ -68,6 +73,8 @@ struct Assessment {
     has_new_text = has_new_text || other.has_new_text;
     new_hazards = new_hazards | other.new_hazards;
     lifted_hazards = lifted_hazards | other.lifted_hazards;
+    sets_vital_cue = sets_vital_cue || other.sets_vital_cue;
+    if (other.sets_vital_cue) vital_cue = other.vital_cue;
     if (other.impact > impact) {
       impact = other.impact;
       concerns = {};
@@ -114,6 +121,8 @@ struct LateText {
 
 std::string_view name_of(Impact impact);
 std::string_view name_of(Concern concern);
+/// Replies show a cue as a flag, although it has no bit in ExamFlag. Empty for VitalCue::none.
+std::string_view flag_name(VitalCue cue);
 /// In the order of their numbers.
 std::vector<Concern> list_of(Concerns concerns);
 

@@ -274,10 +274,17 @@ struct RegionText {
   bool operator==(const RegionText&) const = default;
 };
 
+/// What the author of a signed text has still to do.
+enum class AuthorStep : std::uint8_t {
+  none,
+  sign_again,    ///< a colleague's reading has ended in a way that the author must see
+  ask_for_exam,  ///< an author who accepts exams automatically is freed only then
+};
+
 /// The exam's reader has signed and is free, and the report waits for colleagues (T60).
 struct Submission {
-  LogIndex since;             ///< 0: it does not
-  bool needs_author = false;  ///< a reading has ended in a way that its author must see
+  LogIndex since;  ///< 0: it does not
+  AuthorStep author_step = AuthorStep::none;
   bool operator==(const Submission&) const = default;
 };
 
@@ -449,6 +456,8 @@ struct Exam {
   std::vector<Countersignature> countersignatures = {};  ///< the newest few
   ScanProgress scan = {};
   HazardTopics hazards = {};  ///< of its order, whether or not they bear on its protocol
+  VitalCue vital_cue = VitalCue::none;
+  bool has_only_similar_twins = false;  ///< its task phoned_before is for a mere resemblance
   bool operator==(const Exam&) const = default;
 };
 
@@ -459,6 +468,10 @@ constexpr ExamState stage_of(const Exam& exam) {
 }
 /// True before its report, its refusal or its cancellation.
 constexpr bool is_open(const Exam& exam) { return stage_of(exam) < ExamState::validated; }
+/// The cue counts only until the exam has a protocol (T68).
+constexpr VitalCue pending_cue(const Exam& exam) {
+  return stage_of(exam) < ExamState::protocolled ? exam.vital_cue : VitalCue::none;
+}
 /// True once its acquisition has started.
 constexpr bool has_begun(const Exam& exam) {
   return stage_of(exam) > ExamState::protocolled || exam.first_image_at;

@@ -2,6 +2,7 @@
 #include "messages/types/roster.hpp"
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 
 #include "messages/types/base/limits.hpp"
@@ -77,6 +78,26 @@ Result<void> sort_roster(Directory& d) {
     }
   }
   return {};
+}
+
+void drop_finished_shifts(std::vector<Shift>& roster, UtcTime now, std::size_t spare) {
+  if (roster.empty()) return;
+  std::vector<Shift> by_end = roster;
+  std::ranges::stable_sort(by_end, {}, &Shift::until);
+  // A roster that has ended stops ageing, so that its end stays known.
+  const UtcTime today = std::min(now, by_end.back().until);
+  std::set<Shift> dropped;
+  for (const Shift& shift : by_end) {
+    const std::size_t size = roster.size() - dropped.size() + spare;
+    const bool is_expired = today - shift.until > 24_h * limits::finished_shifts_days;
+    // An exported directory must still fit once an administrator has added a month to it.
+    const bool is_crowding = size + limits::published_shifts_count > limits::roster_count &&
+                             now - shift.until > 24_h * 31;
+    const bool is_excess = size > limits::roster_count && shift.until <= now;
+    if (!is_expired && !is_crowding && !is_excess) break;
+    dropped.insert(shift);
+  }
+  std::erase_if(roster, [&](const Shift& shift) { return dropped.contains(shift); });
 }
 
 Result<void> change_roster(Directory& directory, const Shift& before, const Shift& after) {

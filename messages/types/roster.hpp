@@ -40,6 +40,9 @@ UtcTime roster_turn(const std::vector<Shift>& roster, UtcTime after, Millis no_s
 struct Directory;
 /// Sorts the directory's roster. @errors Errc::bad_value: the first shift that cannot be, in words.
 Result<void> sort_roster(Directory& directory);
+/// Drops the oldest finished shifts (T70), and keeps the order of the others.
+/// @param spare The number of shifts that the caller will add.
+void drop_finished_shifts(std::vector<Shift>& roster, UtcTime now, std::size_t spare = 0);
 /// `before` becomes `after`, in the next version of the directory; person 0: none.
 /// @errors Errc::stale: there is no such shift as `before`. Errc::bad_value: `after` cannot be.
 Result<void> change_roster(Directory& directory, const Shift& before, const Shift& after);

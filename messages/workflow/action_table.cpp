@@ -95,7 +95,8 @@ Json shown_result(const Situation& s) {
 }
 Json shown_for_tasks(const Situation& s) {
   Json shown = shown_revision(s);
-  if (s.exam.has(TaskKind::unread_answer)) shown.update(shown_result(s));
+  if (s.exam.has(TaskKind::unread_answer) || s.exam.has(TaskKind::critical_result))
+    shown.update(shown_result(s));
   return shown;
 }
 Json shown_protocol(const Situation& s) { return {{"version", s.details->protocol_version}}; }
@@ -139,7 +140,7 @@ std::vector<ActionDefinition> action_rows() {
     {.name = A::provide_info, .command = C::provide_info,
      .fields = {{"text", FieldKind::text, limits::answer_bytes}},
      .console = {{"repondre", "N TEXTE", "à la question du régulateur"}}},
-    {.name = A::ack_critical, .command = C::ack_critical,
+    {.name = A::ack_critical, .command = C::ack_critical, .shown = shown_result,
      .console = {{"accuser", "N", "le résultat critique est reçu"}}},
     {.name = A::hold, .command = C::hold, .fields = {reason},
      .console = {{"attente", "N MOTIF", "mettre en attente"}}},

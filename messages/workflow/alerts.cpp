@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "messages/types/node/relevance.hpp"
+#include "messages/types/protocol/request_rank.hpp"
 #include "messages/workflow/risks.hpp"
 
 namespace vigie::presentation {
@@ -277,7 +278,8 @@ Alert duty_wait_alert(const replies::ExamRow& exam, const replies::WaitRow& wait
   if (wait.stage == replies::WaitStage::pager) return Alert::alarm;
   if (wait.stage == replies::WaitStage::owner)
     return wait.asks == Role::duty_head ? Alert::notice : Alert::none;
-  const bool is_vital = exam.urgency == Urgency::p0 || exam.has(ExamFlag::urgency_lowered);
+  const bool is_vital = exam.urgency == Urgency::p0 || exam.has(ExamFlag::urgency_lowered) ||
+                        std::ranges::count(exam.flags, flag_name(VitalCue::procedure)) > 0;
   const bool is_unattended = wait.wait == "regulator" || wait.wait == "reader";
   return is_vital && is_unattended ? Alert::alarm : Alert::chime;
 }
@@ -378,6 +380,7 @@ Alert task_alert(const replies::TaskRow& task, Urgency urgency, Role role) {
   if (task.owner == Role::reader && audience_of(role) == Audience::regulation) return Alert::none;
   if (task.task == TaskKind::unread_answer && task.owner == role) return Alert::chime;
   const Alert alert = task_alert(task.task, urgency, task.overdue, role);
+  if (task.only_similar) return std::min(alert, Alert::chime);
   // The patient may be on the table, so one chime is not enough.
   if (audience_of(role) == Audience::regulation &&
       std::ranges::any_of(task.say, &replies::CallItem::needs_person))
@@ -391,6 +394,7 @@ Alert wait_alert(const replies::ExamRow& exam, const replies::WaitRow& wait, Rol
       std::ranges::find(exam.tasks, wait.wait, [](const auto& one) { return name_of(one.task); });
   const bool is_task = task != exam.tasks.end();
   const Alert of_task = is_task ? task_alert(*task, exam.urgency, role) : Alert::none;
+  if (exam.idle_since) return silenced(of_task);
   switch (audience_of(role)) {
     case Audience::duty:
       return std::max(of_task, duty_wait_alert(exam, wait));
@@ -405,8 +409,7 @@ Alert wait_alert(const replies::ExamRow& exam, const replies::WaitRow& wait, Rol
 }
 
 Alert request_alert(const ExamCard& request) {
-  const bool is_asked_vital = has(request.flags, ExamFlag::asked_stat | ExamFlag::urgency_lowered);
-  return is_asked_vital ? Alert::alarm : alarm_if_p0(request.urgency, Alert::ring);
+  return request_rank(request) == RequestRank::vital ? Alert::alarm : Alert::ring;
 }
 
 Alert exam_alert(const replies::ExamRow& exam, Role role) {
@@ -427,6 +430,15 @@ Alert exam_alert(const replies::ExamRow& exam, Role role) {
 Alert exam_alert(const replies::ExamDetail& exam, Role role) {
   const Alert alert = exam_alert(static_cast<const replies::ExamRow&>(exam), role);
   return role == Role::requester ? std::max(alert, requester_detail_alert(exam)) : alert;
+}
+
+std::optional<std::string> call_warning(const replies::ExamRow& exam) {
+  if (exam.state == ExamState::cancelled) return "call_cancelled";
+  // An exam that was ready returns to acquisition when its reader wants more images.
+  if (exam.state == ExamState::acquiring && !exam.ready_at) return "call_started";
+  if (exam.ready_at && exam.state >= ExamState::ready && exam.state != ExamState::held)
+    return "call_scanned";
+  return std::nullopt;
 }
 
 std::uint32_t unread_count(const replies::ExamRow& exam, Role role) {

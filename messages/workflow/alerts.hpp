@@ -67,4 +67,8 @@ bool asks_vital(const Event& event);
 /// Some hospitals announce all their exams. Such an exam starts on hold and ends by itself.
 bool is_only_announced(const Event& event);
 
+/// What has become of the scan, for a person who phones an instruction to its technologist.
+/// @return A name of Group::code; nothing if the scan is still to be done.
+std::optional<std::string> call_warning(const replies::ExamRow& exam);
+
 }  // namespace vigie::presentation

@@ -1,8 +1,10 @@
-// The warning that a user gets, on the board and at the consoles, before their key expires.
+// The warnings that a user gets, on the board and at the consoles, before their key or a right
+// expires. They are inline because the SDK does not link this module.
 #pragma once
 
 #include <string>
 
+#include "messages/replies/expiries.hpp"
 #include "messages/types/base/reason.hpp"
 #include "messages/types/base/time.hpp"
 
@@ -23,6 +25,28 @@ inline std::string key_expiry_warning(UtcTime until, UtcTime now, Language langu
   }
   return "Your access key expires in less than " + count + (is_last_day ? " h" : " days") +
          ". Ask an administrator to extend it, or you will be unable to work.";
+}
+
+/// For a row of DirectoryPart::expiries. The text changes once a day.
+inline std::string own_expiry_warning(const replies::Expiry& row, UtcTime now, Language language) {
+  const auto in = [&](const char* english, const char* french) {
+    return std::string(language == Language::french ? french : english);
+  };
+  const std::int64_t days = (row.until - now).value / (24_h).value + 1;
+  const std::string left = days > 1 ? std::to_string(days) + in(" days", " jours") : "24 h";
+  const std::string ends =
+      row.until <= now ? in(" has expired. ", " a expiré. ")
+                       : in(" expires in less than ", " expire dans moins de ") + left + ". ";
+  if (row.kind == replies::ExpiryKind::roster) {
+    return in("The roster", "Le tableau de garde") + ends +
+           in("Import the next one.", "Importez le suivant.");
+  }
+  const std::string what =
+      row.kind == replies::ExpiryKind::qualification
+          ? in("Your qualification as a regulator", "Votre qualification de régulateur")
+          : in("Your privilege (", "Votre habilitation (") + row.detail + ')';
+  return what + ends +
+         in("Ask an administrator to extend it.", "Demandez sa prolongation à un administrateur.");
 }
 
 }  // namespace vigie::presentation

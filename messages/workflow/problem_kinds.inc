@@ -67,6 +67,12 @@ PROBLEM(disk_slow, ticket, engineer, centre, log, "runbook-damage.md",
   "{0}: slow disk: it avoids becoming the leader", "{0} : disque lent")
 PROBLEM(disk_filling, warning, engineer, centre, disk, "runbook-disk-full.md",
   "{0}: the disk is almost full", "{0} : disque presque plein")
+PROBLEM(backup_disk_filling, warning, engineer, centre, runbook, "vigiediskfilling",
+  "{0}: the disk of its backups is almost full", "{0} : disque des sauvegardes presque plein")
+PROBLEM(audit_disk_filling, warning, engineer, centre, disk, "vigiediskfilling",
+  "{0}: the disk of its audit trail is almost full", "{0} : disque du journal d’audit presque plein")
+PROBLEM(board_disk_filling, warning, engineer, centre, disk, "vigiediskfilling",
+  "{0}: the disk of its board's drafts is almost full", "{0} : disque des brouillons presque plein")
 PROBLEM(time_wrong, page, engineer, all, clocks, "vigietimewrong",
   "the federation's time is {1} most centres' clocks: see `vigie clock`", "l’heure de la fédération est fausse")
 PROBLEM(time_unconfirmed, page, engineer, all, clocks, "vigietimewrong",
@@ -79,8 +85,18 @@ PROBLEM(clocks_differ, ticket, engineer, all, clocks, "vigieclockwrong",
   "the clocks of {1}; check both", "les horloges des centres divergent")
 PROBLEM(calendars_end, ticket, engineer, all, log, "vigiecalendarsend",
   "the guard calendars end in {1} days", "les calendriers de garde finissent dans {1} jours")
-PROBLEM(key_ends, warning, engineer, all, runbook, "vigiekeyends",
-  "the last key of {0} expires in {1}", "la dernière clé de {0} expire sous 14 jours")
+PROBLEM(key_ends, warning, engineer, all, extend, "vigiekeyends",
+  "renew: {1}", "à renouveler : {1}")
+PROBLEM(right_ends, warning, engineer, all, extend, "vigierightends",
+  "renew: {1}", "à renouveler : {1}")
+PROBLEM(agreement_ends, warning, engineer, all, extend, "vigierightends",
+  "renew: {1}", "à renouveler : {1}")
+PROBLEM(roster_ends, warning, duty_head, all, roster, "vigierosterends",
+  "renew: {1}", "à renouveler : {1}")
+PROBLEM(expiry_ahead, warning, engineer, all, extend, "runbook-expiries.md",
+  "review: {1}", "à revoir : {1}")
+PROBLEM(expired, warning, engineer, all, extend, "runbook-expiries.md",
+  "review: {1}", "à revoir : {1}")
 PROBLEM(certificate_ending, ticket, engineer, centre, renew, "vigiecertificateends",
   "{1}: a certificate of feed {0} has under 14 days left", "{1} : un certificat du flux {0} est à renouveler")
 
@@ -99,6 +115,8 @@ PROBLEM(pacs_silent, page, both, all, images, "vigiepacssilent",
   "PACS {0}: its searches fail", "PACS {0} : les recherches échouent")
 PROBLEM(pacs_unknown_hospital, page, engineer, all, images, "vigiepacsunknownhospital",
   "PACS {0}: some studies fit no enabled hospital", "PACS {0} : des images ne relèvent d’aucun hôpital activé")
+PROBLEM(table_filling, ticket, engineer, all, runbook, "bounds.md",
+  "the table {0} is filling up: {1}", "la table {0} se remplit : {1}")
 
 // Hospitals and other senders.
 PROBLEM(urgent_undelivered, page, both, centre, result, "vigieurgentreportundelivered",
@@ -149,6 +167,8 @@ PROBLEM(nobody_reads, page, duty_head, all, staff, "vigienobodyreads",
   "exams are waiting, and no reader is logged in", "des examens attendent, et aucun radiologue n’est connecté")
 PROBLEM(duty_lost, page, duty_head, all, duty, "vigiedutylost",
   "the duty head is unreachable and has no deputy", "le chef de garde est injoignable et sans suppléant")
+PROBLEM(exams_idle, ticket, duty_head, all, runbook, "runbook-idle-exams.md",
+  "idle exams: {1}", "examens sans suite : {1}")
 PROBLEM(unrecognised, ticket, engineer, centre, runbook, "first-steps",
   "{0}: {1}", "{0} : {1}")
 

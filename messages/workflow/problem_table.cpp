@@ -51,6 +51,10 @@ constexpr ProblemText board{
     "démarrez-le."};
 constexpr ProblemText renew{"Have the certificate's files replaced. Vigie needs no restart.",
                             "Faites remplacer les fichiers du certificat, sans redémarrer Vigie."};
+constexpr ProblemText extend{
+    "Have an administrator extend or remove it, in Administration > Expiries.",
+    "Demandez la prolongation ou le retrait à un administrateur (Administration > Échéances)."};
+constexpr ProblemText roster{"Import the next roster.", "Importez le prochain tableau de garde."};
 constexpr ProblemText images{
     "Read `journalctl -u vigie-pacs`. Meanwhile a technologist can mark the images complete.",
     "Lisez `journalctl -u vigie-pacs`. En attendant, un manipulateur peut déclarer les images "

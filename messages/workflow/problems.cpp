@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -161,14 +162,7 @@ struct ProblemSearch {
     if (status.clock.retention_suspended) add_at(retention_suspended, {});
     const std::int64_t days = status.calendars_days;
     if (days >= 0 && days < 60) add_at(calendars_end, {}, std::to_string(days));
-    const auto& keys = status.keys_ending;
-    if (keys.empty()) return;
-    const auto first = std::ranges::min_element(keys, {}, &replies::EndingKey::until_ms);
-    const std::string more =
-        keys.size() > 1 ? fmt::format(", and {} more soon", keys.size() - 1) : "";
-    add(key_ends, first->person, {},
-        fmt::format("{} (key {}){}", duration_text(UtcTime{first->until_ms} - now), first->id.value,
-                    more));
+    std::ranges::move(expiry_problems(status, now, language), std::back_inserter(found));
   }
 
   /// Every centre's row has the waits of the whole federation, and one in service has them fresh.
@@ -238,15 +232,32 @@ struct ProblemSearch {
                                            row.site, label(Group::link, row.cause, language));
     add_hospital(kind, row, {}, detail).reason = row.cause;
     found.back().feed = row.feed;
+    if (kind == hospital_certificate_ending) found.back().until = row.certificate_ends_at;
   }
 
   void add_finding(const replies::HealthFinding& row) {
     const ProblemKind kind = problem_kind(row.kind);
     add(kind, row.subject, kind == peer_refused ? "" : row.centre,
         kind == unrecognised ? row.kind : row.centre);
+    found.back().until = row.until;
+  }
+
+  void add_idle(const replies::IdleExams& idle) {
+    const bool is_french = language == Language::french;
+    std::string detail = std::to_string(idle.count);
+    const auto mention = [&](std::uint32_t count, const char* english, const char* french) {
+      if (count > 0) detail += fmt::format("{}{}", is_french ? french : english, count);
+    };
+    mention(idle.urgent, "; urgent or critical: ", " ; urgents ou critiques : ");
+    mention(idle.beyond_retention,
+            "; all exams beyond retention: ", " ; examens conservés trop longtemps, en tout : ");
+    add(exams_idle, {}, {}, detail).since = idle.since;
   }
 
   void check_incidents(const replies::Incidents& all) {
+    if (all.idle && all.idle->count > 0) add_idle(*all.idle);
+    for (const auto& row : all.filling)
+      add(table_filling, row.table, {}, fmt::format("{} / {}", row.used, row.limit));
     for (const auto& row : all.deliveries) check_delivery(row, {});
     for (const auto& row : all.kept) add_report(row, true, row.site.value_or(status.served_by), {});
     for (replies::RefusedMessage row : all.refused) {

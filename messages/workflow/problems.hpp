@@ -33,6 +33,11 @@ struct ProblemFacts {
 std::vector<replies::Problem> problems(const ProblemFacts& facts,
                                        Language language = Language::english);
 
+/// The part of problems() that Status::expiries gives: every token, and the first few of each other
+/// kind with a count of the rest.
+std::vector<replies::Problem> expiry_problems(const replies::Status& status, UtcTime now,
+                                              Language language);
+
 /// Fills in the kind's row of the table.
 replies::Problem describe_problem(ProblemKind kind, const std::string& subject,
                                   const std::string& centre, const std::string& detail,
@@ -45,6 +50,10 @@ bool is_in_service(const replies::Status& status);
 bool is_in_service(const replies::CentreStatus& centre);
 /// The centre awaits a confirmation, or has a local room or stored messages.
 bool has_local_work(const replies::LocalRoom& local);
+/// False if the size is unknown (0).
+inline bool is_disk_filling(std::int64_t free_bytes, std::int64_t size_bytes) {
+  return free_bytes < size_bytes / 100 * 15;
+}
 /// "700 ms", "35 s", "12 min", "5 h", "400 days": rounded down, and at least 2 of its unit.
 std::string duration_text(Millis span);
 

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "messages/calendar/civil.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
+#include "messages/hl7/orders/identity.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/support/text.hpp"
 
@@ -47,9 +49,12 @@ std::vector<replies::Exchange> questions_of(const replies::ExamDetail& exam) {
 }
 
 /// Without a birth date, a child may be an adolescent.
-bool may_be_pregnant(const hl7::Sealed& payload, AgeClass age_class) {
-  const int years = hl7::clinical_patient(payload, AgeClass::unknown).age_years;
-  return payload.identity.sex != "M" && age_class != AgeClass::infant &&
+bool may_be_pregnant(const hl7::Sealed& payload, const replies::ExamDetail& exam) {
+  const calendar::CivilTime day = calendar::civil_time(exam.received_at);
+  int years = hl7::clinical_patient(payload, AgeClass::unknown).age_years;
+  if (years < 0 && exam.received_at)  // a form has no time of its own
+    years = hl7::age_years(payload.identity.birth_date, {day.year, day.month, day.day});
+  return payload.identity.sex != "M" && exam.age_class != AgeClass::infant &&
          (years < 0 || (years >= 10 && years < 60));
 }
 
@@ -159,8 +164,7 @@ std::vector<replies::CheckAdvice> checks_for(const Directory& directory,
   for (const auto kind :
        {HazardKind::allergy, HazardKind::renal, HazardKind::implant, HazardKind::pregnancy}) {
     replies::CheckAdvice check = prefilled(kind, hazards, exam);
-    if (kind == HazardKind::pregnancy && check.answer != "yes" &&
-        !may_be_pregnant(payload, exam.age_class))
+    if (kind == HazardKind::pregnancy && check.answer != "yes" && !may_be_pregnant(payload, exam))
       continue;
     for (const Protocol& one : directory.protocols) {
       if (asks_about(one, kind)) check.protocols.push_back(one.code);

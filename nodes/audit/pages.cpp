@@ -17,19 +17,23 @@ bool is_same_order(std::string_view one, std::string_view other) {
   return std::ranges::equal(one, other, {}, lower, lower);
 }
 
+bool concerns(const Line& line, PersonId person) {
+  constexpr std::string_view prefix = "of_person_";
+  const std::string_view note = line.detail_of("note");
+  return line.person == person ||
+         (note.starts_with(prefix) && number_in(note.substr(prefix.size())) == person.value) ||
+         (line.is_of_rights() && number_in(line.detail_of("person")) == person.value);
+}
+
 constexpr std::size_t problems_max = 100;
 constexpr std::uint64_t line_bytes_max = 16 * 1024;
+constexpr std::uint64_t backward_block_bytes = 4 * line_bytes_max;
 
 class PageReader {
  public:
   PageReader(const std::filesystem::path& folder, const PageRequest& request, std::size_t bytes,
              const HospitalOfExam& archive)
-      : folder_(folder),
-        request_(request),
-        archive_(archive),
-        from_(request.from ? timestamp(request.from) : ""),
-        until_(request.until && !request.verifies ? timestamp(request.until) : "~"),
-        budget_(bytes) {
+      : folder_(folder), request_(request), archive_(archive), matcher_(request), budget_(bytes) {
     page_.file = request.cursor.file;
     page_.offset = request.cursor.offset;
   }
@@ -37,6 +41,7 @@ class PageReader {
   Result<Page> read(std::uint64_t written) {
     const auto files = list_files(folder_);
     if (!files) return files.error();
+    if (request_.newest_first && !request_.verifies) return read_backwards(*files);
     for (const TrailFile& file : *files) {
       if (file.first < request_.cursor.file || is_skipped(file)) continue;
       if (std::exchange(page_.file, file.first) != file.first) page_.offset = 0;
@@ -55,7 +60,7 @@ class PageReader {
   /// A verification skips nothing once it has begun, whatever the clock did.
   bool is_skipped(const TrailFile& file) const {
     if (request_.verifies && page_.file != 0) return false;
-    return file.day < from_.substr(0, day_bytes) || file.day > until_;
+    return !matcher_.includes_day(file.day);
   }
 
   bool is_full() const {
@@ -87,6 +92,51 @@ class PageReader {
     }
     budget_ -= std::min<std::uint64_t>(budget_, size);
     return has_end && (budget_ > 0 || is_newest);
+  }
+
+  /// The cursor is the end of the unread part.
+  Result<Page> read_backwards(const std::vector<TrailFile>& files) {
+    for (auto file = files.rbegin(); file != files.rend(); ++file) {
+      const bool is_read = page_.file != 0 && file->first > page_.file;
+      if (is_read || is_skipped(*file)) continue;
+      std::error_code error;
+      const std::uint64_t size = std::filesystem::file_size(folder_ / file->name(), error);
+      if (error) return Error{Errc::io_error, file->name() + ": " + error.message()};
+      const bool is_begun = std::exchange(page_.file, file->first) == file->first;
+      page_.offset = is_begun ? std::min(page_.offset, size) : size;
+      while (page_.offset > 0) {
+        if (is_full() || budget_ == 0) return std::move(page_);
+        if (const auto read = read_previous_block(*file, file == files.rbegin()); !read)
+          return read.error();
+      }
+    }
+    page_.is_last = true;
+    return std::move(page_);
+  }
+
+  Result<void> read_previous_block(const TrailFile& file, bool is_newest) {
+    const std::uint64_t size = std::min(page_.offset, backward_block_bytes);
+    page_.offset -= size;
+    budget_ -= std::min(budget_, size);
+    const auto bytes = read_part(folder_ / file.name(), page_.offset, size);
+    if (!bytes) return bytes.error();
+    std::string_view rest = *bytes;
+    if (page_.offset > 0) {  // the first line is left to the block in which it begins
+      const std::size_t cut = rest.substr(0, line_bytes_max).find('\n') + 1;
+      if (cut == 0) ++page_.damaged;
+      rest.remove_prefix(cut);
+      page_.offset += cut;
+    }
+    if (const auto oldest = parse_line(rest.substr(0, rest.find('\n'))))
+      page_.first_time = oldest->time;
+    const auto listed = std::ssize(page_.lines);
+    for (std::size_t end = rest.find('\n'); end != std::string_view::npos; end = rest.find('\n')) {
+      take(file, rest.substr(0, end));
+      rest.remove_prefix(end + 1);
+    }
+    if (!rest.empty() && !is_newest) ++page_.damaged;
+    std::reverse(page_.lines.begin() + listed, page_.lines.end());
+    return {};
   }
 
   void resume_after(std::string_view text) {
@@ -124,23 +174,8 @@ class PageReader {
     return known->second;
   }
 
-  bool concerns_person(const Line& line) const {
-    constexpr std::string_view prefix = "of_person_";
-    const std::string_view note = line.detail_of("note");
-    return line.person == request_.person ||
-           (note.starts_with(prefix) &&
-            number_in(note.substr(prefix.size())) == request_.person.value) ||
-           (line.is_of_rights() && number_in(line.detail_of("person")) == request_.person.value);
-  }
-
   bool is_listed(const Line& line) {
-    const auto& exams = request_.exams;
-    return (exams.empty() || std::ranges::find(exams, line.exam) != exams.end()) &&
-           (!request_.person || concerns_person(line)) &&
-           (!request_.with_reason || !line.access_reason().empty()) &&
-           (request_.order.empty() || is_same_order(unescaped(line.order), request_.order)) &&
-           line.time >= from_ && line.time < until_ &&
-           (!request_.hospital || hospital_of(line) == request_.hospital);
+    return matcher_.matches(line) && (!request_.hospital || hospital_of(line) == request_.hospital);
   }
 
   void check(const TrailFile& file, const Line& line) {
@@ -197,7 +232,7 @@ class PageReader {
   const PageRequest& request_;
   const HospitalOfExam& archive_;
   std::map<ExamId, EstablishmentId> hospitals_;
-  const std::string from_, until_;
+  const LineMatcher matcher_;
   std::uint64_t budget_;
   Page page_;
   std::uint64_t sequence_ = 0;  ///< of the previous line; 0: none is known
@@ -217,6 +252,11 @@ bool read_number(const Json& json, Number& out,
   return true;
 }
 
+bool read_flag(const Json& json, bool& out) {
+  if (json.is_boolean()) out = json.get<bool>();
+  return json.is_boolean();
+}
+
 bool read_member(const std::string& name, const Json& json, PageRequest& request) {
   if (name == "person") return read_number(json, request.person.value);
   if (name == "hospital") return read_number(json, request.hospital.value);
@@ -224,10 +264,9 @@ bool read_member(const std::string& name, const Json& json, PageRequest& request
   if (name == "until") return read_number(json, request.until.value, time_max);
   if (name == "file") return read_number(json, request.cursor.file);
   if (name == "offset") return read_number(json, request.cursor.offset);
-  if ((name == "verify" || name == "with_reason") && json.is_boolean()) {
-    (name == "verify" ? request.verifies : request.with_reason) = json.get<bool>();
-    return true;
-  }
+  if (name == "verify") return read_flag(json, request.verifies);
+  if (name == "with_reason") return read_flag(json, request.with_reason);
+  if (name == "newest_first") return read_flag(json, request.newest_first);
   if (name == "order" && json.is_string()) {
     request.order = json.get<std::string>();
     return true;
@@ -240,6 +279,24 @@ bool read_member(const std::string& name, const Json& json, PageRequest& request
 }
 
 }  // namespace
+
+LineMatcher::LineMatcher(const PageRequest& request)
+    : request_(request),
+      from_(request.from ? timestamp(request.from) : ""),
+      until_(request.until && !request.verifies ? timestamp(request.until) : "~") {}
+
+bool LineMatcher::matches(const Line& line) const {
+  const auto& exams = request_.exams;
+  return (exams.empty() || std::ranges::find(exams, line.exam) != exams.end()) &&
+         (!request_.person || concerns(line, request_.person)) &&
+         (!request_.with_reason || !line.access_reason().empty()) &&
+         (request_.order.empty() || is_same_order(unescaped(line.order), request_.order)) &&
+         line.time >= from_ && line.time < until_;
+}
+
+bool LineMatcher::includes_day(const std::string& day) const {
+  return day >= from_.substr(0, day_bytes) && day <= until_;
+}
 
 Result<Page> read_page(const std::filesystem::path& folder, const PageRequest& request,
                        std::uint64_t written, std::size_t page_bytes,
@@ -269,6 +326,7 @@ std::string to_json(const PageRequest& request) {
   // Nodes of earlier releases refuse these members.
   if (request.hospital) json["hospital"] = request.hospital.value;
   if (request.with_reason) json["with_reason"] = true;
+  if (request.newest_first) json["newest_first"] = true;
   return replies::json_text(json);
 }
 

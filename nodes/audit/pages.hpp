@@ -14,7 +14,7 @@
 
 namespace vigie::audit {
 
-/// Where the next page begins. The default is the start of the trail.
+/// Where the next page begins. The default is the start of the trail, or its end if newest first.
 struct Cursor {
   std::uint64_t file = 0;  ///< TrailFile::first
   std::uint64_t offset = 0;
@@ -34,7 +34,21 @@ struct PageRequest {
   Cursor cursor = {};
   EstablishmentId hospital = {};
   bool with_reason = false;
+  /// Lists backwards. A page's `first_time` is then that of the oldest line read, listed or not.
+  bool newest_first = false;
   bool operator==(const PageRequest&) const = default;
+};
+
+/// Applies a request's filters, except `hospital`. The request must outlive it.
+class LineMatcher {
+ public:
+  explicit LineMatcher(const PageRequest& request);
+  bool matches(const Line& line) const;
+  bool includes_day(const std::string& day) const;
+
+ private:
+  const PageRequest& request_;
+  std::string from_, until_;
 };
 
 using Page = replies::TrailPage;

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <functional>
 #include <utility>
 
 #include "messages/types/directory.hpp"
@@ -15,11 +14,6 @@
 
 namespace vigie::audit {
 namespace {
-
-std::uint64_t mixed(std::uint64_t hash, std::uint64_t value) {
-  hash = (hash ^ value) * 0x9e3779b97f4a7c15;
-  return hash ^ (hash >> 32);
-}
 
 /// Bounds the time for which one write holds the mutex.
 constexpr std::size_t batch_bytes = 64 * 1024;
@@ -31,33 +25,23 @@ const typename Map::mapped_type& found_or_empty(const Map& map, typename Map::ke
   return at == map.end() ? empty : at->second;
 }
 
+bool may_fold(const Accessor& who, const Access& access) {
+  const bool is_download = access.kind == AuditKind::read && access.outcome == Errc::ok &&
+                           access.what.ends_with("_download");
+  // An auditor's commands begin with the same query, so a refusal may be the only line of one.
+  const bool is_auditor_refused = who.role == Role::auditor && access.outcome != Errc::ok;
+  const bool is_query = access.kind == AuditKind::read || access.kind == AuditKind::audit;
+  return is_query && !is_download && !is_auditor_refused;
+}
+
+/// Somebody has come to a console or a screen.
+bool is_arrival(const Access& access) {
+  if (access.kind == AuditKind::attach) return access.outcome == Errc::ok;
+  return access.kind == AuditKind::login && access.outcome_text == "ok" &&
+         (access.what == "login" || access.what == "unlock");
+}
+
 }  // namespace
-
-std::uint64_t Repeats::fingerprint(const Accessor& who, const Access& access) {
-  std::uint64_t hash = mixed(who.key.value, static_cast<std::uint64_t>(who.role) << 32);
-  hash = mixed(hash, static_cast<std::uint64_t>(access.outcome));
-  for (const std::string_view text : {std::string_view(who.post), access.what, access.outcome_text,
-                                      access.reason, access.terms, access.detail}) {
-    hash = mixed(hash, text.empty() ? 0 : std::hash<std::string_view>{}(text));
-  }
-  return hash;
-}
-
-bool Repeats::is_repeat(UtcTime now, PersonId person, ExamId exam, std::uint64_t fingerprint) {
-  const auto second = static_cast<std::uint32_t>(now.value / 1000);
-  auto& bucket =
-      buckets_[mixed(mixed(fingerprint, exam.value), person.value) >> (64 - bucket_bits)];
-  Slot* oldest = bucket.data();
-  for (Slot& slot : bucket) {
-    const std::uint32_t age = second - slot.second;  // very large after the clock was set back
-    const bool is_same =
-        slot.exam == exam && slot.person == person && slot.fingerprint == fingerprint;
-    if (is_same && age < window.value / 1000) return true;
-    if (age > second - oldest->second) oldest = &slot;
-  }
-  *oldest = {exam, fingerprint, person, second};
-  return false;
-}
 
 UtcTime system_time() {
   const auto since_epoch = std::chrono::system_clock::now().time_since_epoch();
@@ -117,13 +101,6 @@ void Trail::set_directory(const Directory& directory) {
 }
 
 void Trail::record(const Accessor& who, const Access& access) {
-  const bool is_download = access.kind == AuditKind::read && access.outcome == Errc::ok &&
-                           access.what.ends_with("_download");
-  // An auditor's commands begin with the same query, so a refusal may be the only line of one.
-  const bool is_auditor_refused = who.role == Role::auditor && access.outcome != Errc::ok;
-  const bool is_query = access.kind == AuditKind::read || access.kind == AuditKind::audit;
-  const bool folds = is_query && !is_download && !is_auditor_refused;
-  const std::uint64_t fingerprint = folds ? Repeats::fingerprint(who, access) : 0;
   const std::string reason = access.reason.empty() ? std::string() : masked_reason(access);
   Access written = access;
   written.reason = reason;
@@ -133,10 +110,11 @@ void Trail::record(const Accessor& who, const Access& access) {
   const std::lock_guard lock(mutex_);
   const UtcTime now = settings_.clock();
   if (access.entry) last_entry_ = access.entry;
+  if (is_arrival(access)) repeats_.note_login(who.person);
+  const bool folds = may_fold(who, access);
+  const Repeats::Read read = folds ? repeats_.read_of(who, access) : Repeats::Read{};
   for (const AuditedExam& exam : exams) {
-    if (folds && repeats_.is_repeat(now, who.person, exam.exam, fingerprint ^ exam.hospital.value))
-      continue;
-    add(now, who, written, exam);
+    if (!folds || !repeats_.is_repeat(now, read, exam)) add(now, who, written, exam);
   }
 }
 
@@ -232,7 +210,9 @@ void Trail::retry() {
     is_failing_ = false;
     metrics_.failing.set(0);
     telemetry::log_info("audit_resumed", {{"lost_lines", dropped_}});
-    if (dropped_ != 0) add_own("lost", "lines=" + std::to_string(std::exchange(dropped_, 0)));
+    if (dropped_ == 0) return;
+    add_own("lost", "lines=" + std::to_string(std::exchange(dropped_, 0)));
+    repeats_ = {};  // a read that continues may have lost its line
     return;
   }
 }

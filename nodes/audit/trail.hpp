@@ -5,7 +5,6 @@
 // Lines that cannot be written wait in memory, up to a limit, and the node goes on serving.
 #pragma once
 
-#include <array>
 #include <condition_variable>
 #include <cstdint>
 #include <deque>
@@ -22,32 +21,10 @@
 #include "messages/types/protocol/audit.hpp"
 #include "nodes/audit/files.hpp"
 #include "nodes/audit/pages.hpp"
+#include "nodes/audit/repeats.hpp"
 #include "nodes/audit/syslog_copy.hpp"
 
 namespace vigie::audit {
-
-/// Recognises an access that already has a recent line, so that a screen which refreshes does not
-/// fill the trail. The table has a fixed size: when it overflows, a repeat gets another line.
-class Repeats {
- public:
-  static constexpr Millis window = 10_min;
-
-  /// Stands for everything that tells accesses apart, except the person and the exam.
-  static std::uint64_t fingerprint(const Accessor& who, const Access& access);
-  /// True if the access had a line within the window. Otherwise remembers that it gets one now.
-  bool is_repeat(UtcTime now, PersonId person, ExamId exam, std::uint64_t fingerprint);
-
- private:
-  /// Person and exam are compared exactly, so a crafted hash collision cannot hide another exam.
-  struct Slot {
-    ExamId exam;
-    std::uint64_t fingerprint = 0;
-    PersonId person;
-    std::uint32_t second = 0;
-  };
-  static constexpr int bucket_bits = 13;
-  std::vector<std::array<Slot, 5>> buckets_{std::size_t{1} << bucket_bits};
-};
 
 UtcTime system_time();
 

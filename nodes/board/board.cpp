@@ -66,7 +66,7 @@ Board::Board(settings::BoardSettings settings, Accounts people,
 Board::~Board() = default;
 
 User* Board::user_of(const WebRequest& request) {
-  const Login* login = login_service_->login(request);
+  const Login* login = login_service_->requests.login(request);
   return login ? login_service_->user_of(*login) : nullptr;
 }
 
@@ -104,8 +104,8 @@ WebSettings Board::web_settings() {
     const bool is_ours = request.path == std::string(api) + "events";
     // A locked screen goes on hearing: an exam may be offered, and one in hand is held.
     return is_ours && is_allowed_origin(request, settings_) && !has_page_left(request) &&
-           (bearer_token(request) || login_service_->login(request) ||
-            login_service_->saved_login(request));
+           (bearer_token(request) || login_service_->requests.login(request) ||
+            login_service_->records.saved_login(request));
   };
   web.on_socket = [this](const WebRequest& request, const std::shared_ptr<WebSocket>& socket) {
     open_socket(request, socket);
@@ -117,7 +117,8 @@ void Board::begin(Web& web) {
   web_ = &web;
   login_service_ =
       std::make_unique<LoginService>(settings_, accounts_, own_key_, web, schema_, names_);
-  provider_login_ = std::make_unique<ProviderLogin>(settings_, web, *login_service_, names_);
+  provider_login_ =
+      std::make_unique<ProviderLogin>(settings_, web, login_service_->second_factor, names_);
   open_routes_ = login_routes(*login_service_);
   open_routes_.push_back(
       {"oidc/begin", std::bind_front(&ProviderLogin::begin, provider_login_.get())});
@@ -125,7 +126,7 @@ void Board::begin(Web& web) {
       {"oidc/finish", std::bind_front(&ProviderLogin::finish, provider_login_.get())});
   screens_ = std::make_unique<Screens>(web, *login_service_, names_);
   health_ = std::make_unique<Health>(*login_service_);
-  login_service_->on_change = [this] { screens_->review_logins(); };
+  login_service_->lifecycle.on_change = [this] { screens_->review_logins(); };
   disk_ = std::make_unique<Worker>(web);
   services_.reset(new Services{settings_, web, *login_service_, names_, schema_, *disk_});
   routes_ = all_routes(*services_);
@@ -163,7 +164,7 @@ std::optional<WebAnswer> Board::access_refusal(const WebRequest& request) {
         "board.toml");
   }
   const std::string path = request.path.substr(api.size());
-  if (!ignores_login(path) && login_service_->is_for_other_person(request)) {
+  if (!ignores_login(path) && login_service_->requests.is_for_other_person(request)) {
     return refusal(request, 401, "other_person",
                    "another person has logged in on this browser: log in again",
                    "une autre personne s'est connectée sur ce navigateur : reconnectez-vous");
@@ -218,7 +219,7 @@ void Board::handle_api_call(const WebRequest& request, const Reply& reply) {
   const std::string path = request.path.substr(api.size());
   const auto warnings = description_.check(request, path, body);
   if (!warnings) return reply(field_refusal(request, warnings.error()));
-  open->handle(request, body, login_service_->once_stored(with_warnings(reply, *warnings)));
+  open->handle(request, body, login_service_->records.once_stored(with_warnings(reply, *warnings)));
 }
 
 /// A reply that was still on its way when the login locked or ended is withheld.
@@ -236,7 +237,8 @@ void Board::dispatch(const WebRequest& request, Json body, const Reply& reply) {
   if (!user) return reply(why);
   const bool opens_session = path.starts_with("commands/") || path.starts_with("requests");
   if (opens_session && has_page_left(request)) return reply(busy_answer(request));
-  const bool is_demonstration = path == "demonstration" && login_service_->has_login_links();
+  const bool is_demonstration =
+      path == "demonstration" && login_service_->users().has_login_links();
   if (const Page* state = is_demonstration ? page("/demonstration.json") : nullptr) {
     // ops/story/failure.py follows the log.
     if (request.method == "POST") telemetry::log_info("failure_asked", {});
@@ -274,7 +276,7 @@ void Board::serve_page(const WebRequest& request, const Reply& reply) const {
     return reply({405, "text/plain", "only GET and HEAD are allowed\n", {{"Allow", "GET, HEAD"}}});
   }
   if (auto health = health_->answer(request, screens_->size())) return reply(std::move(*health));
-  if (login_service_->enter(request, reply)) return;
+  if (login_service_->links.enter(request, reply)) return;
   const Page* shown = page(request.path);
   if (!shown) return reply({404, "text/plain; charset=utf-8", "no such page\n", {}});
   WebAnswer answer{200, shown->type, {}, {}};

@@ -1,9 +1,13 @@
 #include "nodes/board/health.hpp"
 
+#include <cmath>
+#include <filesystem>
 #include <string_view>
 #include <utility>
 
 #include "messages/replies/fault.hpp"
+#include "messages/workflow/expiries.hpp"
+#include "messages/workflow/problems.hpp"
 #include "nodes/board/json/timestamps.hpp"
 
 namespace vigie::board {
@@ -21,6 +25,19 @@ Readiness readiness_of(LoginService& logins) {
   const bool has_leader = connection->is_up() && connection->client()->news().has_leader;
   const bool works_alone = connection->has_node() && connection->client()->works_alone();
   return {has_leader || works_alone, connection->has_node(), has_leader, works_alone};
+}
+
+/// The free and the total bytes of the disk that holds the drafts; 0 if unknown.
+std::pair<double, double> drafts_space(LoginService& logins) {
+  std::error_code error;
+  const auto space = std::filesystem::space(logins.settings().data, error);
+  if (error) return {};
+  return {static_cast<double>(space.available), static_cast<double>(space.capacity)};
+}
+
+const char* certificate_state(Millis left) {
+  if (left >= presentation::certificate_notice) return "board_certificate_valid";
+  return left > 0_ms ? "board_certificate_ending" : "board_certificate_expired";
 }
 
 }  // namespace
@@ -47,8 +64,14 @@ void Health::report() {
   own->open_session(Role::board);
   if (std::exchange(is_reporting_, true)) return;
   std::vector<replies::HealthFinding> findings;
-  if (const Millis left = certificate_end_ - utc_now(); certificate_end_ && left < 24_h * 14)
-    findings.push_back({left > 0_ms ? "board_certificate_ending" : "board_certificate_expired"});
+  const replies::HealthFinding certificate{.kind = certificate_state(certificate_end_ - utc_now()),
+                                           .until = certificate_end_};
+  const bool is_understood = own->client()->welcome().node_level >= Level{12} ||
+                             !presentation::is_valid_certificate(certificate);
+  if (certificate_end_ && is_understood) findings.push_back(certificate);
+  if (const auto [free, size] = drafts_space(logins_);
+      presentation::is_disk_filling(std::llround(free), std::llround(size)))
+    findings.push_back({"board_disk_filling"});
   own->ask(QueryKind::fault, replies::json_text(replies::FaultReport{.health = findings}),
            [this](const QueryReply&) { is_reporting_ = false; });
 }
@@ -66,7 +89,10 @@ const std::string& Health::metrics_text(std::size_t sockets) {
   metrics_.gauge("vigie_board_logins", "Current logins").set(logins_.login_count());
   metrics_.gauge("vigie_board_certificate_expiry_timestamp_seconds", "Unix time; 0 without TLS")
       .set(certificate_end_.value / 1000);
-  const std::size_t resumes = logins_.resume_count();
+  const auto [free, size] = drafts_space(logins_);
+  metrics_.gauge("vigie_board_disk_free_bytes", "Free space on the drafts' file system").set(free);
+  metrics_.gauge("vigie_board_disk_size_bytes", "Size of the drafts' file system").set(size);
+  const std::size_t resumes = logins_.resumed.resume_count();
   metrics_.counter("vigie_board_resumes_total", "Logins continued without a password")
       .add(resumes - std::exchange(resumes_, resumes));
   return text_ = metrics_.text();

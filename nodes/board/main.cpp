@@ -44,7 +44,7 @@ vigie::Result<std::string> login_link_for(vigie::board::Board& board, const std:
   if (!client) return client.error();
   const auto keys = vigie::link::read_key_file(client->key_file.string());
   if (!keys) return keys.error();
-  return board.login_service().make_login_link(file, *keys, client->post);
+  return board.login_service().links.make_login_link(file, *keys, client->post);
 }
 
 /// Logs a certificate that expires soon, or has expired.

@@ -1,5 +1,9 @@
 // The open WebSockets. Each sends one user the events of one role, and receives the browser's
 // heartbeats. The login is checked for every message: a locked one gets no patient data.
+//
+// Only a person's action takes a session from a screen that is in use. The board that has a session
+// marks the browser in which the person was last active, and all boards share these marks. A socket
+// that reconnects by itself leaves a live session with another browser, or with another key.
 #pragma once
 
 #include <cstdint>
@@ -37,8 +41,13 @@ class Screens {
     WebRequest request;      ///< it came with: whose cookie it was
     bool is_locked = false;  ///< as last announced
     Waiting timeout = {};
+    Waiting key_timeout = {};  ///< see listen_if_own()
   };
-  std::uint64_t listen(const Screen& screen, User& user, LogIndex from);
+  /// In place of the screen's earlier listener, if any.
+  void listen(std::uint64_t number, User& user, bool takes_session);
+  void listen_if_own(std::uint64_t number, User& user);
+  bool is_used_elsewhere(const Login& login, Role role);
+  void mark_if_in_use(std::uint64_t number);
   void displace_other_clients(const std::string& account, const std::string& client);
   void restart_timeout(std::uint64_t number);
   void log_out(std::uint64_t number);

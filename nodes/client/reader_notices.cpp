@@ -70,8 +70,12 @@ void ReaderNotices::watch_key(Client& client) {
     const auto key = replies::parse<replies::DirectoryPart>(reply.json);
     const UtcTime until =
         key && key->until_ms ? UtcTime{*key->until_ms} : client.welcome().key_until;
-    const std::string warning = presentation::key_expiry_warning(
-        until, UtcTime{std::time(nullptr) * 1000}, Language::english);
+    const UtcTime now{std::time(nullptr) * 1000};
+    std::string warning = presentation::key_expiry_warning(until, now, Language::english);
+    for (const auto& row : key && key->expiries ? *key->expiries : std::vector<replies::Expiry>{}) {
+      if (!warning.empty()) warning += ' ';
+      warning += presentation::own_expiry_warning(row, now, Language::english);
+    }
     if (std::exchange(key_warning_, warning) != warning && !warning.empty())
       add("KeyExpiring", "notice", warning, nullptr);
   });

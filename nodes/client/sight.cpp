@@ -46,7 +46,7 @@ Sight sight_of(const Query& query, const QueryReply& reply) {
   for (const Json& row : *rows) take_row(row, sight);
   const auto complete = json.find("complete");
   sight.all = query.argument.empty() && complete != json.end() && *complete == true &&
-              sight.exams.size() == rows->size();
+              !json.contains("only_hospital") && sight.exams.size() == rows->size();
   return sight;
 }
 

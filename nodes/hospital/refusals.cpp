@@ -31,7 +31,11 @@ hl7::Refusal refusal_of(Errc code) {
   switch (code) {
     case Errc::unknown_key_order:
     case Errc::unknown_exam:
-      return {ErrorCode::unknown_key, {"ORC", 1, 2}, "Demande inconnue"};
+      return {ErrorCode::unknown_key,
+              {"ORC", 1, 2},
+              "Demande inconnue",
+              {},
+              hl7::RefusalCause::unknown_order};
     case Errc::unknown_establishment:
       return {ErrorCode::unknown_key, {"MSH", 1, 4}, "Établissement inconnu"};
     case Errc::other_patient:
@@ -41,7 +45,9 @@ hl7::Refusal refusal_of(Errc code) {
     case Errc::acquisition_begun:
       return {ErrorCode::table_value,
               {"ORC", 1, 1},
-              "Acquisition commencée : l'examen sera interprété"};
+              "Acquisition commencée : l'examen sera interprété",
+              {},
+              hl7::RefusalCause::acquisition_begun};
     case Errc::program_fault:
       return internal_error();
     case Errc::too_large:
@@ -54,9 +60,18 @@ hl7::Refusal refusal_of(Errc code) {
   }
 }
 
+void add_caveat(hl7::Refusal& refusal, std::string_view text) {
+  refusal.text += text;
+  if (refusal.cause == hl7::RefusalCause::acquisition_begun)
+    refusal.cause = hl7::RefusalCause::other;
+}
+
 hl7::Refusal ultrasound_refusal(const std::string& recourse) {
-  return hl7::clinical_refusal("Échographie non réalisée en téléradiologie" +
-                               (recourse.empty() ? "" : " ; recours : " + recourse));
+  hl7::Refusal refusal =
+      hl7::clinical_refusal("Échographie non réalisée en téléradiologie" +
+                            (recourse.empty() ? "" : " ; recours : " + recourse));
+  refusal.cause = hl7::RefusalCause::ultrasound;
+  return refusal;
 }
 
 hl7::Refusal internal_error() {

@@ -12,6 +12,8 @@ namespace vigie::hospital {
 bool is_not_now(Errc code);
 /// The HL7 error for any other code.
 hl7::Refusal refusal_of(Errc code);
+/// Adds something that the exam does not show, so that a late cancellation is listed after all.
+void add_caveat(hl7::Refusal& refusal, std::string_view text);
 /// @param recourse Where the hospital can have an ultrasound done; may be empty.
 hl7::Refusal ultrasound_refusal(const std::string& recourse);
 /// The node threw an exception on this message. AE, because AR would have it sent again for ever.

@@ -16,7 +16,9 @@ struct Invitee {
   std::string rpps, centre;
   std::string modalities;       ///< such as "CT, MR"; empty: CT, MR, CR and DX
   std::string regulator_until;  ///< the end of their qualification; empty: no regulator
-  std::string roles = {};  ///< further ones, such as "duty_head"; alone: a person who does not read
+  std::string roles = {};       ///< such as "requester" or "reader, duty_head"; empty: reader
+  std::string hospital = {};    ///< to which they are limited
+  std::string area = {};        ///< an agency's
 };
 
 struct Plan {

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <iostream>
@@ -122,13 +123,16 @@ CheckResult check_pacs(const settings::PacsSettings& server, imaging::Source& so
   print_capabilities(*survey->capabilities);
   if (!survey->capabilities->has_instance_search && !survey->capabilities->has_series_counts)
     return CheckResult::failed;
+  const bool all_fit = std::ranges::all_of(
+      survey->studies, [](const auto& study) { return study.hospital.has_value(); });
+  const CheckResult result = all_fit ? CheckResult::passed : CheckResult::unknown_hospital;
   if (has_accession) {
-    return print_matches(server.policy, *survey, room) ? CheckResult::passed : CheckResult::failed;
+    return print_matches(server.policy, *survey, room) ? result : CheckResult::failed;
   }
   std::set<std::string> senders;
   for (const auto& study : survey->studies) senders.insert(sender_text(server.policy, study));
   std::cout << fmt::format("  {}\n", fmt::join(senders, "\n  "));
-  return CheckResult::passed;
+  return result;
 }
 
 }  // namespace vigie::pacs

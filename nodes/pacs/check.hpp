@@ -9,7 +9,7 @@
 namespace vigie::pacs {
 
 /// With several PACS, the highest counts.
-enum class CheckResult { no_study, passed, failed };
+enum class CheckResult { no_study, passed, unknown_hospital, failed };
 
 /// @param query Finds the studies to try. With an accession number, `room` is asked about each.
 CheckResult check_pacs(const settings::PacsSettings& server, imaging::Source& source,

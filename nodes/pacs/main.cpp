@@ -37,6 +37,7 @@ Options:
   --version           Print the version and exit
   --check             Check the settings and the key file, print what each PACS supports,
                       and exit. Valid settings give exit code 0, even if a PACS is down
+  --strict            With --check: exit 69 if a PACS fails, or a study fits no hospital
   --accession NUMBER  With --check: show how this number's studies would be counted and matched
 
 config/samples/pacs.toml describes the settings.
@@ -70,7 +71,8 @@ std::unique_ptr<imaging::Source> source_for(const settings::PacsAccess& access) 
   return access.dicom ? make_cfind_client(access) : std::make_unique<QidoClient>(access);
 }
 
-int check(const settings::GatewaySettings& settings, client::Client& room, const char* accession) {
+int check(const settings::GatewaySettings& settings, client::Client& room, const char* accession,
+          bool is_strict) {
   using enum imaging::SearchKind;
   const imaging::Days days = recent_days();
   const auto query = accession ? imaging::PageQuery{accessions, {accession}}
@@ -79,8 +81,9 @@ int check(const settings::GatewaySettings& settings, client::Client& room, const
   for (const auto& server : settings.servers) {
     result = std::max(result, check_pacs(server, *source_for(server.access), query, room));
   }
-  if (!accession || result == CheckResult::passed) return 0;
-  return result == CheckResult::failed ? 69 : 66;
+  if (result == CheckResult::failed && (accession || is_strict)) return 69;
+  if (result == CheckResult::unknown_hospital && is_strict) return 69;
+  return result == CheckResult::no_study && accession ? 66 : 0;
 }
 
 void report_health(RoomLink& room, const std::list<Poller>& pollers) {
@@ -138,7 +141,7 @@ int serve(const settings::GatewaySettings& settings, std::unique_ptr<client::Cli
   return ended ? 0 : fail(ended.error(), 75);
 }
 
-int start(const char* file, bool is_check, const char* accession) {
+int start(const char* file, bool is_check, const char* accession, bool is_strict) {
   const auto settings = settings::load_gateway(file);
   if (!settings) return fail(settings.error(), 78);
   auto options = client::options_from(settings->client);
@@ -147,7 +150,7 @@ int start(const char* file, bool is_check, const char* accession) {
   auto client = client::Client::make(std::move(*options));
   if (!client) return fail(client.error(), 78);
   std::signal(SIGPIPE, SIG_IGN);
-  if (is_check) return check(*settings, **client, accession);
+  if (is_check) return check(*settings, **client, accession, is_strict);
   for (const int number : {SIGTERM, SIGINT}) std::signal(number, [](int) { is_stopping = 1; });
   return serve(*settings, std::move(*client));
 }
@@ -156,15 +159,17 @@ int run(int argc, char** argv) {
   constexpr option flags[] = {{"help", no_argument, nullptr, 'h'},
                               {"version", no_argument, nullptr, 'v'},
                               {"check", no_argument, nullptr, 'c'},
+                              {"strict", no_argument, nullptr, 's'},
                               {"accession", required_argument, nullptr, 'a'},
                               {}};
-  bool is_check = false;
+  bool is_check = false, is_strict = false;
   const char* accession = nullptr;
   for (int flag = 0; (flag = ::getopt_long(argc, argv, "h", flags, nullptr)) != -1;) {
     if (flag == '?') return 64;
     is_check = true;
     if (flag == 'a') accession = optarg;
-    if (flag == 'a' || flag == 'c') continue;
+    if (flag == 's') is_strict = true;
+    if (flag != 'h' && flag != 'v') continue;
     std::fputs(flag == 'h' ? usage : ("vigie-pacs " + telemetry::version() + '\n').c_str(), stdout);
     return 0;
   }
@@ -174,7 +179,7 @@ int run(int argc, char** argv) {
                           "or a list. Check another study"),
                 64);
   }
-  return start(argv[optind], is_check, accession);
+  return start(argv[optind], is_check, accession, is_strict);
 }
 
 }  // namespace

@@ -6,12 +6,14 @@
 //   s DAY RECORD/64             StoredOutcome
 //   e EXAM/64                   exam ids, to find the earlier record of an exam that closes again
 //   t FIELD BUCKET RECORD/4096  terms (the postings); a lookup reads all lists of its bucket
-//   o FIELD BUCKET RECORD/4096  StoredOrder, which erasure leaves, like the archive's order number
+//   o FIELD BUCKET RECORD/4096  StoredOrder
 //
-// Two kinds of keys hold no list:
+// Three kinds of keys hold no list:
 //
 //   m                           IndexMark
 //   x HOSPITAL TIME EXAM        an erased exam. Its blank in the archive has the same facts.
+//   y TERM 0 TIME EXAM          its order number, with the hospital as the value. These stay for
+//                               ever, so in a list they would make lookups slower every year.
 //
 // Numbers in keys are big-endian and inverted, so the newest sorts first.
 #include "nodes/search/index_store.hpp"
@@ -97,6 +99,7 @@ std::string block(const char* kind, Place place) {
 
 /// What the keys of a hospital's erased exams start with.
 std::string erased(EstablishmentId hospital) { return 'x' + descending(hospital.value); }
+std::string erased_orders(const Term& term) { return 'y' + term + '\0'; }
 
 /// How much of a term chooses its bucket. Names are searched by their first letters, and birth
 /// dates by their year.
@@ -257,6 +260,11 @@ Result<void> scan_places(Cursor& it, const Places& places, const Selection& sele
   return {};
 }
 
+void keep_erased(storage::SearchDatabase& database, const StoredOrder& order) {
+  database.put(index_key::erased_orders(order.term) + index_key::position(order.at),
+               room::canonical_bytes(order.hospital));
+}
+
 }  // namespace
 
 Place place_of(FedTime received_at, std::uint64_t record) {
@@ -296,6 +304,9 @@ Result<void> IndexStore::put(Place place, const Entry& entry,
   for (const Term& term : terms_of(entry)) {
     append(index_key::bucket(index_key::postings, term) + segment, term);
   }
+  const StoredOrder order{entry.position(), exam.request.establishment,
+                          order_term(exam.request.key.number)};
+  append(index_key::bucket(index_key::orders, order.term) + segment, room::canonical_bytes(order));
   append(index_key::block(index_key::rows, place), encode_row(entry));
   if (outcome) {
     append(index_key::block(index_key::outcomes, place),
@@ -311,12 +322,13 @@ void IndexStore::remove(Place place, ExamId exam) {
   const bool is_first_of_block =
       lists_of_removed_.insert(index_key::block(index_key::rows, place)).second;
   if (!is_first_of_block) return;
-  for (const char field : term_fields) {
+  const auto add_buckets = [&](const char* kind, char field) {
     for (char bucket = 0; bucket < char{index_key::buckets}; ++bucket) {
-      lists_of_removed_.insert(std::string{*index_key::postings, field, bucket} +
-                               index_key::segment(place));
+      lists_of_removed_.insert(std::string{*kind, field, bucket} + index_key::segment(place));
     }
-  }
+  };
+  for (const char field : term_fields) add_buckets(index_key::postings, field);
+  add_buckets(index_key::orders, order_term({}).front());
 }
 
 Result<void> IndexStore::apply_removals() {
@@ -328,7 +340,13 @@ Result<void> IndexStore::apply_removals() {
     Item item;
     for (std::string_view list = *stored; !list.empty();) {
       if (!take_item(list, item)) return undecodable("a list");
-      if (!std::ranges::binary_search(removed_, item.place)) append_item(kept, item);
+      if (!std::ranges::binary_search(removed_, item.place)) {
+        append_item(kept, item);
+      } else if (key.starts_with(index_key::orders)) {
+        StoredOrder order;
+        if (!room::from_canonical(item.bytes, order)) return undecodable("an order");
+        keep_erased(*database_, order);
+      }
     }
     if (kept.size() < stored->size()) database_->put(key, std::move(kept));
   }
@@ -336,12 +354,9 @@ Result<void> IndexStore::apply_removals() {
   return {};
 }
 
-void IndexStore::put_order(Place place, std::string_view number, const Position& at,
-                           EstablishmentId hospital) {
-  const StoredOrder order{at, hospital, order_term(number)};
-  const std::string key =
-      index_key::bucket(index_key::orders, order.term) + index_key::segment(place);
-  append_item(database_->tail(key), {place, room::canonical_bytes(order)});
+void IndexStore::put_erased_order(std::string_view number, const Position& at,
+                                  EstablishmentId hospital) {
+  keep_erased(*database_, {at, hospital, order_term(number)});
 }
 
 void IndexStore::put_erased(const Position& at, EstablishmentId hospital) {
@@ -412,6 +427,12 @@ Result<void> IndexStore::find_order(
   const std::string bucket = index_key::bucket(index_key::orders, term);
   std::map<Position, EstablishmentId, std::greater<>> found;
   Cursor it(*database_);
+  const std::string erased = index_key::erased_orders(term);
+  for (it.seek(erased); it.key().starts_with(erased); it.next()) {
+    if (!room::from_canonical(it.value(), found[index_key::position_in(it.key())]))
+      return undecodable("an order");
+  }
+  if (auto status = it.status(); !status) return status;
   const auto read = scan_items(it, bucket, bucket, [&](const Item& item) {
     StoredOrder order;
     if (!room::from_canonical(item.bytes, order)) return Visited::damaged;

@@ -17,7 +17,7 @@
 namespace vigie::search {
 
 /// Change it whenever keys, rows or terms change: every node then rebuilds its index.
-inline constexpr std::uint32_t index_format = 6;
+inline constexpr std::uint32_t index_format = 7;
 
 /// Which archive the index is of, and how far it has followed it.
 struct IndexMark {
@@ -53,8 +53,8 @@ class IndexStore {
   Result<void> put(Place place, const Entry& entry, const std::optional<kpi::Outcome>& outcome);
   /// Undoes put(). Cost: reads the postings of some thousand neighbours, once for each commit().
   void remove(Place place, ExamId exam);
-  void put_order(Place place, std::string_view number, const Position& at,
-                 EstablishmentId hospital);
+  /// For a record that was never put(). remove() also leaves the order number.
+  void put_erased_order(std::string_view number, const Position& at, EstablishmentId hospital);
   void put_erased(const Position& at, EstablishmentId hospital);
   Result<void> commit(const IndexMark& mark);
 

@@ -122,8 +122,8 @@ Result<void> SearchIndex::add(const storage::ArchiveRecord& record) {
   if (room::is_blank(record.bytes)) {
     const auto trace = room::trace_of(record.bytes);
     if (!trace) return {};
-    store_->put_order(place_of(trace->received_at, mark_.records), trace->order_number,
-                      {trace->received_at, record.exam}, trace->hospital);
+    store_->put_erased_order(trace->order_number, {trace->received_at, record.exam},
+                             trace->hospital);
     store_->put_erased({trace->received_at, record.exam}, trace->hospital);
     return {};
   }
@@ -133,10 +133,10 @@ Result<void> SearchIndex::add(const storage::ArchiveRecord& record) {
   const Place place = place_of(exam.received_at, mark_.records);
   const EstablishmentId hospital = exam.request.establishment;
   const Entry entry = entry_of(std::move(exam), record.index);
-  store_->put_order(place, entry.exam.request.key.number, entry.position(), hospital);
   if (!target_.forgotten->covers(record.index, record.exam, hospital)) {
     return store_->put(place, entry, outcome);
   }
+  store_->put_erased_order(entry.exam.request.key.number, entry.position(), hospital);
   store_->put_erased(entry.position(), hospital);
   return {};
 }

@@ -8,7 +8,9 @@
 #include <utility>
 
 #include "actors/core/room/reader_sessions.hpp"
+#include "actors/core/views/bounds.hpp"
 #include "actors/core/views/undelivered.hpp"
+#include "actors/host/queries/expiry_queries.hpp"
 #include "actors/host/queries/outstanding.hpp"
 #include "messages/workflow/problems.hpp"
 
@@ -185,13 +187,44 @@ void set_due_waits(const presentation::ProblemFacts& facts, telemetry::RoomMetri
   metrics.waits_due.set(std::move(counts));
 }
 
+void set_tables(const views::View& view, telemetry::RoomMetrics& metrics) {
+  telemetry::GaugeSet::Values ratios;
+  for (const replies::TableUse& row : views::table_uses(view))
+    ratios[{{"table", row.table}}] = static_cast<double>(row.used) / static_cast<double>(row.limit);
+  metrics.table_used.set(std::move(ratios));
+}
+
+/// The problems, with `key_ends` once for each role concerned, as its reason. Alerts are routed by
+/// it.
+std::vector<replies::Problem> exported_problems(const presentation::ProblemFacts& facts,
+                                                const Directory& directory) {
+  auto rows = presentation::problems(facts);
+  std::erase_if(rows, [](const replies::Problem& row) { return row.kind == "key_ends"; });
+  Set<Role> roles;
+  for (const replies::Expiry& row :
+       facts.status.expiries.value_or(std::vector<replies::Expiry>{})) {
+    if (row.alerts && row.id.starts_with("key:"))
+      roles.bits |= directory.person(row.person_id)->roles.bits;
+  }
+  for (std::size_t r = 1; r < role_count; ++r) {
+    if (!roles.contains(static_cast<Role>(r))) continue;
+    rows.push_back(presentation::describe_problem(presentation::ProblemKind::key_ends, {}, {}, {},
+                                                  Language::english));
+    rows.back().reason = name_of(static_cast<Role>(r));
+  }
+  return rows;
+}
+
 /// A node that is out of service cannot judge the other centres.
-void set_problems(const presentation::ProblemFacts& facts, telemetry::ServiceMetrics& metrics) {
+void set_problems(const presentation::ProblemFacts& facts, const Directory& directory,
+                  telemetry::ServiceMetrics& metrics) {
   const replies::Status& status = facts.status;
   telemetry::GaugeSet::Values ages;
-  for (const replies::Problem& row : presentation::problems(facts)) {
+  for (const replies::Problem& row : exported_problems(facts, directory)) {
     if (!status.in_service && !row.centre.empty() && row.centre != status.served_by) continue;
-    const bool names_person = row.kind.starts_with("key_");  // metrics need no login
+    // Metrics need no login.
+    const bool names_person = row.kind.starts_with("key_") || row.kind == "right_ends" ||
+                              row.kind == "expiry_ahead" || row.kind == "expired";
     double& age = ages[{{"centre", row.centre},
                         {"feed", row.feed},
                         {"kind", row.kind},
@@ -318,11 +351,14 @@ void set_gauges(const actors::Host& host, const actors::Host* local, actors::Now
   presentation::ProblemFacts facts{actors::node_status(host.node(), now),
                                    actors::node_incidents(host.node(), now), host.utc(now)};
   facts.status.outstanding = actors::outstanding(host.node(), now);
+  facts.status.expiries = actors::all_expiries(host.node(), now);
   if (local) facts.local_incidents = actors::node_incidents(local->node(), now);
   set_hospitals(*facts.incidents, metrics.room);
   set_outstanding(facts, metrics.room);
   set_due_waits(facts, metrics.room);
-  set_problems(facts, metrics.service);
+  metrics.room.exams_idle.set(facts.incidents->idle.value_or(replies::IdleExams{}).count);
+  set_tables(host.node().room_view(now), metrics.room);
+  set_problems(facts, host.directory(), metrics.service);
   set_known_scopes(host.node().health.is_settled(), facts.status, metrics.service);
   set_local_room(host, local, now, metrics.local_room);
 }

@@ -19,6 +19,7 @@
 #include "nodes/hospital/memory/twin_verdicts.hpp"
 #include "nodes/site/black_box_file.hpp"
 #include "nodes/site/build_number.hpp"
+#include "nodes/site/disk_watch.hpp"
 #include "nodes/site/front.hpp"
 #include "nodes/site/gauges.hpp"
 #include "nodes/site/guard_figures.hpp"
@@ -93,6 +94,7 @@ struct Site::Parts {
   Directory founding;
   exporter::PrometheusMetrics registry;
   telemetry::NodeMetrics metrics;
+  std::jthread disk_watch;
   CheckedClock clock;
   audit::Trail trail;  ///< outlives every thread that records
   ActorConfig config;
@@ -376,6 +378,7 @@ Result<void> Site::Parts::start() {
   start_supervised();
   ports.connect(hospitals);
   if (auto r = start_room(); !r) return r;
+  disk_watch = watch_disks(settings, metrics.storage);
   if (auto r = start_link(); !r) return r;
   if (!is_quarantined) {  // a hospital's engine then goes to the next door
     if (auto r = hospitals.start(); !r) return r;

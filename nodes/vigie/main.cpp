@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <iostream>
 
+#include "nodes/vigie/admin/expiry_commands.hpp"
 #include "nodes/vigie/admin/invite_command.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/program.hpp"
@@ -41,7 +42,8 @@ void add_own_subcommands(CLI::App& app, Globals& globals, int& code) {
       {add_hospital, add_regulate, add_acquire, add_read, add_handover, add_search});
   add(heading::duty, {add_duty, add_lead, add_incidents, add_resend, add_roster, add_local});
   add(heading::integration, {add_submit, add_finding, add_feed, add_watch, add_lexicon, add_token});
-  add(heading::administration, {add_directory, add_invite, add_key, add_site, add_level});
+  add(heading::administration,
+      {add_directory, add_invite, add_expiries, add_extend, add_key, add_site, add_level});
   add(heading::recovery,
       {add_doctor, add_clock, add_journal, add_backup, add_restore, add_recover});
   add(heading::data, {add_audit, add_patient, add_figures});

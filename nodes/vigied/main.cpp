@@ -190,12 +190,14 @@ int main(int argc, char** argv) {
   const std::string version = vigie::telemetry::version();
   app.set_version_flag("--version", version);
   std::string path;
-  bool check = false;
+  bool check = false, check_settings = false;
   std::string log_format;
   int address_wait_s = 30;  // well below systemd's default start timeout of 90 s
   app.add_option("SITE.toml", path, "the centre's settings (see config/samples/site.toml)")
       ->required();
   app.add_flag("--check", check, "check the settings, feeds and report recipients, then exit");
+  app.add_flag("--check-settings", check_settings,
+               "check only that the node would accept the settings, then exit");
   app.add_option("--log-format", log_format, "override the setting log_format")
       ->check(CLI::IsMember({"text", "json"}));
   app.add_option("--address-wait", address_wait_s,
@@ -223,6 +225,7 @@ int main(int argc, char** argv) {
 
   auto settings = vigie::settings::load_site(path);
   if (!settings) return exit_refusing(settings.error());
+  if (check_settings && !check) return 0;
   if (check) {
     warn_of_certificates(*settings);
     return check_recipients(*settings) ? 0 : exit_code(vigie::Errc::bad_configuration);

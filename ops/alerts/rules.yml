@@ -653,13 +653,13 @@ groups:
       - alert: VigieDiskFilling
         # The prediction needs at least three hours of history.
         expr: >-
-          max by (site) (vigie:problem{kind=~"disk_filling|disk_full"})
+          max by (site) (vigie:problem{kind=~"disk_filling|disk_full|backup_disk_filling|audit_disk_filling|board_disk_filling"})
           or on (site) predict_linear(vigie_storage_free_bytes[6h], 86400) < 0 and vigie_storage_free_bytes offset 3h
         for: 10m
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            The disk at {{ $labels.site }} is filling up. Once it is full, the centre refuses new requests.
+            A disk at {{ $labels.site }} is filling up. Once it is full, requests, backups, auditing or drafts fail.
           runbook: ops/docs/runbook-alerts.md#vigiediskfilling
       - alert: VigieDiskSlow
         expr: vigie:storage_sync_seconds:p99 > 0.5 or max by (site) (vigie:problem{kind="disk_slow"})
@@ -746,6 +746,12 @@ groups:
         annotations:
           summary: "A node that is not a member keeps connecting (centre: {{ $labels.centre }})."
           runbook: ops/docs/runbook-alerts.md#vigieremovedcentreruns
+      - alert: VigieTableFilling
+        expr: max by (subject) (vigie:problem{kind="table_filling"})
+        labels: {severity: ticket, team: oncall}
+        annotations:
+          summary: The table {{ $labels.subject }} is nearly full, and will then refuse new rows.
+          runbook: ops/docs/runbook-alerts.md#vigietablefilling
       - alert: VigieLinkFails
         # The regulators see it at once. Silence and undelivered reports have their own alerts.
         expr: >-
@@ -771,14 +777,31 @@ groups:
             at {{ $labels.site }} expires within two weeks.
           runbook: ops/docs/runbook-alerts.md#vigiecertificateends
       - alert: VigieKeyEnds
+        # Nodes up to 0.3.0 give no reason: the role is then that of the first key to end.
         expr: >-
-          min by (role) (vigie_key_expiry_timestamp_seconds > 0) == scalar(min(vigie_key_expiry_timestamp_seconds > 0))
-          and on () vigie:problem{kind="key_ends"}
+          max by (role) (label_join(vigie:problem{kind="key_ends",reason!=""}, "role", "", "reason"))
+          or on () (min by (role) (vigie_key_expiry_timestamp_seconds > 0) == scalar(min(vigie_key_expiry_timestamp_seconds > 0))
+          and on () vigie:problem{kind="key_ends"})
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            The last key of a person with the role {{ $labels.role }} expires within two weeks. `vigie status` names them.
+            An account, key or token with the role {{ $labels.role }} expires within two weeks, or has expired.
+            `vigie expiries` names it.
           runbook: ops/docs/runbook-alerts.md#vigiekeyends
+      - alert: VigieRightEnds
+        expr: max(vigie:problem{kind=~"right_ends|agreement_ends"})
+        labels: {severity: ticket, team: oncall}
+        annotations:
+          summary: >-
+            A qualification, privilege or agreement ends within 30 days, or has ended. `vigie expiries` names it.
+          runbook: ops/docs/runbook-alerts.md#vigierightends
+      - alert: VigieRosterEnds
+        expr: max(vigie:problem{kind="roster_ends"})
+        labels: {severity: ticket, team: clinical}
+        annotations:
+          summary: >-
+            The roster ends within a week, or has ended. Import the next one.
+          runbook: ops/docs/runbook-alerts.md#vigierosterends
       - alert: VigieSecondFactorLocked
         expr: increase(vigie_second_factor_locks_total[1h]) > 0
         labels: {severity: ticket, team: oncall}
@@ -828,6 +851,12 @@ groups:
             A reader signed a report after the exam had gone to another reader. The duty head must decide which report
             stands.
           runbook: ops/docs/runbook-alerts.md#vigielatereport
+      - alert: VigieExamsIdle
+        expr: max(vigie:problem{kind="exams_idle"})
+        labels: {severity: ticket, team: clinical}
+        annotations:
+          summary: Some exams are idle, and no longer page. List them with `vigie exams idle`.
+          runbook: ops/docs/runbook-alerts.md#vigieexamsidle
       - alert: VigieExamsLate
         expr: min(sum by (site) (increase(vigie_exams_late_total{urgency=~"p0|p1"}[1h]))) > 0
         labels: {severity: ticket, team: clinical}

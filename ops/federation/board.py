@@ -4,6 +4,7 @@ import http.cookiejar
 import json
 import os
 import re
+import ssl
 import subprocess
 import threading
 import time
@@ -29,7 +30,7 @@ def record(method: str, target: str, status: int, body: bytes, content_type: str
 def totp_code(secret: str, seconds: float | None = None) -> str:
     """The code that an authenticator shows at that Unix time, by default now."""
     at = time.time() if seconds is None else seconds
-    return subprocess.check_output(["oathtool", "--totp", "--base32", f"--now=@{at:.0f}", secret],
+    return subprocess.check_output(["oathtool", "--totp", "--base32", f"--now=@{int(at)}", secret],
                                    text=True).strip()
 
 
@@ -127,9 +128,10 @@ class BoardServer:
 class EventStream:
     """Collects a WebSocket's messages until close(), and sends heartbeats as a page does."""
 
-    def __init__(self, address: str, cookie: str, origin: str):
+    def __init__(self, address: str, cookie: str, origin: str, trust: ssl.SSLContext | None = None):
         import websocket  # python3-websocket
         self.socket = websocket.create_connection(address, cookie=cookie, origin=origin, timeout=20,
+                                                  sslopt={"context": trust},
                                                   skip_utf8_validation=True)  # recv() decodes strictly
         self.received: list[dict[str, Any]] = []
         self.is_over = threading.Event()

@@ -15,7 +15,7 @@ HEADLESS_SHELL = "/usr/lib/chromium/chromium-headless-shell"
 
 class Browser:
     def __init__(self, width: int = 1280, height: int = 900, trusted_key: str = "", full: bool = False,
-                 language: str = "fr", home: str = ""):
+                 language: str = "fr", home: str = "", arguments: tuple[str, ...] = ()):
         """@param trusted_key SHA-256, in base64, of the public key of a test server's certificate.
         @param home A home folder, with certificate authorities in .pki/nssdb.
         @param full The whole browser, as with VIGIE_BROWSER=full. The default is Chromium's headless shell,
@@ -23,7 +23,7 @@ class Browser:
         from selenium import webdriver  # python3-selenium
         from selenium.webdriver.chrome.service import Service
         options: Any = webdriver.ChromeOptions()
-        for word in QUIET:
+        for word in QUIET + arguments:
             options.add_argument(word)
         options.add_argument("--force-prefers-reduced-motion")  # without a GPU, animations take a whole core
         options.add_argument("--accept-lang=" + language)

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from .channel import PORT, Channel, Tokens, release
-from .services import APT_INSTALL, NO_START
+from .services import APT_INSTALL, APT_UPDATE, NO_START
 from .system import Failure, read, run, echo
 
 SSH = "ssh -oConnectTimeout=10 -oServerAliveInterval=15 root@{host}"
@@ -65,8 +65,8 @@ class Ssh:
 
     def install(self, packages: Sequence[Path], is_upgrade: bool = True) -> None:
         """apt writes to a file, so that a lost connection does not interrupt it."""
-        apt = " ".join([NO_START if is_upgrade else "", *APT_INSTALL])
-        script = (f'cd "$(mktemp -d)" || exit; cat >vigie.deb && {apt} ./vigie.deb >log 2>&1; '
+        apt = " ".join([*APT_UPDATE, ";", NO_START if is_upgrade else "", *APT_INSTALL])
+        script = (f'cd "$(mktemp -d)" || exit; cat >vigie.deb && ({apt} ./vigie.deb) >log 2>&1; '
                   'code=$?; [ $code = 0 ] || tail log; rm -r "$PWD"; exit $code')
         with self.choose(packages).open("rb") as file:
             if subprocess.run(self.command(script), stdin=file, check=False).returncode:

@@ -12,11 +12,13 @@ def make_parser() -> argparse.ArgumentParser:
     parser = Parser(prog="vigie", description="Installs a federation of guard centres.")
     parser.add_argument("--version", action="version",
                         version=run("vigie", "--version").replace("vigie", "vigie-install"))
+    parser.add_patience()
     subcommands = parser.add_subparsers(dest="subcommand", required=True)
     install = subcommands.add_parser(
         "install", help="on the administrator's workstation", epilog="See ops/docs/install.md.",
         description="Compares the inventory with what runs, prints a plan, applies it one centre at a time, "
                     "and checks the result. Keys and client.toml go beside the inventory.")
+    install.add_patience(argparse.SUPPRESS)
     add = install.add_argument
     add("inventory", metavar="INVENTORY.toml", type=Path, help="see config/samples/inventory.toml")
     add("--dry-run", action="store_true", help="only print the plan")
@@ -24,6 +26,8 @@ def make_parser() -> argparse.ArgumentParser:
     add("--package", metavar="FILE", type=Path, action="append", default=[],
         help="install or upgrade to this workstation's version; repeat it for each Debian release in use")
     add("--rotate-key", metavar="CENTRE", action="append", default=[], help="give its node a new key")
+    add("--rejoin", metavar="CENTRE", action="append", default=[],
+        help="set its data aside, and copy that of the other centres: see ops/docs/runbook-rejoin.md")
     add("--reinstall", metavar="CENTRE", action="append", default=[],
         help="install this centre without asking, even if it is empty or was installed by hand")
     add("--restore", metavar="BACKUP", type=Path, help="after the loss of all centres; needs backup.key")

@@ -34,6 +34,7 @@ def parser() -> argparse.ArgumentParser:
         description="Add a hospital and its HL7 feed, and test both directions (administrator). The nodes of "
                     "its centres restart, one at a time. To change the feed, repeat the whole command; "
                     "it is refused if it omits a current setting.")
+    made.add_patience()
     add = made.add_argument
     add("name", metavar="HOSPITAL", help="its short name, such as ch-gap; the feed is HOSPITAL-ris")
     add("-C", "--config", default=os.environ.get("VIGIE_CONFIG"), help="the administrator's client file")
@@ -155,7 +156,8 @@ def add_agreement(directory: Table, hospital: Table, options: argparse.Namespace
 
 def change_directory(options: argparse.Namespace, *flags: str) -> tuple[list[str], list[str], str]:
     """Returns the hospital's centres, the others that may still have its feed, and the changes."""
-    directory = tomllib.loads(output_of("vigie", "-C", options.config, "directory", "show"))
+    command = ("vigie", "-C", options.config, *options.patience, "directory")
+    directory = tomllib.loads(output_of(*command, "show"))
     known = find(directory, "establishment", "name", options.name)
     if options.engine:
         if not known or not find(directory, "engine", "name", options.engine) or options.centres:
@@ -171,13 +173,13 @@ def change_directory(options: argparse.Namespace, *flags: str) -> tuple[list[str
     add_agreement(directory, hospital, options)
     with tempfile.NamedTemporaryFile("w", encoding="utf-8", suffix=".new") as file:
         print(toml(directory), file=file, flush=True)
-        changes = output_of("vigie", "-C", options.config, "directory", "apply", file.name, *flags)
+        changes = output_of(*command, "apply", file.name, *flags)
     others_warnings = rf'(?m)^warning: (?!.*"{options.name}").*\n'
     return hospital["doors"], others, re.sub(others_warnings, "", changes)
 
 
 def centre_command(options: argparse.Namespace, *flags: str) -> str:
-    words = ["vigie", "connect", options.name, "--here"]
+    words = ["vigie", "connect", options.name, "--here", *options.patience]
     words += ["--engine", options.engine] if options.engine else ["--results", options.results]
     words += ["--tls", options.tls] if options.tls else ["--vpn"]
     words += ["--from", *options.senders] if options.senders else []
@@ -200,7 +202,7 @@ def run_at(centre: str, options: argparse.Namespace, *flags: str) -> int:
 def share_settings(options: argparse.Namespace) -> None:
     """Among the machines of `vigie install`, which have on-call accounts. The client file may be outdated."""
     path, machines = Path(options.config), {}
-    client, federation = read_toml(path), Federation(path)
+    client, federation = read_toml(path), Federation(path, *options.patience)
     sites, directory = federation.sites(), federation.directory()
     for name in (one for one in sites if find(directory, "person", "name", f"{ACCOUNTS['oncall'][0]}-{one}")):
         with contextlib.suppress(Failure):

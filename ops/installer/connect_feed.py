@@ -188,12 +188,8 @@ class Node:
         return file
 
     def check_file(self, file: Path) -> None:
-        try:
-            self.run("vigied", "--check", str(file))
-        except Failure as failure:
-            # Such errors stop no node. They are expected until the directory names the feed.
-            if not all(re.match("vigied: (error|warning): ", line) for line in str(failure).splitlines()):
-                raise
+        """Without the recipients, which do not match until the directory names the feed."""
+        self.run("vigied", "--check-settings", str(file))
 
     def check(self, text: str) -> None:
         draft = self.write(self.file.with_suffix(".new"), text)
@@ -277,8 +273,8 @@ def connect_here(options: argparse.Namespace) -> int:
     if feed.get("trial"):
         echo(f"{node.name}: warning: in trial mode, the hospital's orders reach no radiologist")
     try:
-        print(f"{node.name}: test report to",
-              node.run("vigie", "feed", "test", feed["name"], "--site", str(node.file)), end="")
+        outcome = node.run("vigie", *options.patience, "feed", "test", feed["name"], "--site", str(node.file))
+        print(f"{node.name}: test report to", outcome, end="")
     except Failure as failure:
         raise Failure(f"{node.name}: the test report failed: {failure}", failure.code) from None
     return 0

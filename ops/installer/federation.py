@@ -19,11 +19,11 @@ CATCH_UP_SECONDS = 600
 
 
 class Federation:
-    def __init__(self, client_file: Path) -> None:
-        self.client_file = client_file
+    def __init__(self, client_file: Path, *options: str) -> None:
+        self.client_file, self.options = client_file, options
 
     def run(self, *words: str | Path) -> str:
-        return run("vigie", "-C", self.client_file, *words)
+        return run("vigie", "-C", self.client_file, *self.options, *words)
 
     def find_service(self) -> bool:
         """Rotates the client file's centres until one in service answers. Others may be out of date."""

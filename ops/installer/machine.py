@@ -6,6 +6,7 @@ import base64
 import contextlib
 import dataclasses
 import fcntl
+import json
 import os
 import re
 import shutil
@@ -13,14 +14,14 @@ import tempfile
 import tomllib
 from pathlib import Path
 
-from . import channel, inventory_history, monitoring, saved_settings, services, test_page
+from . import channel, discarded_data, inventory_history, monitoring, saved_settings, services, test_page
 from .connect_feed import Node, host_of, wait_for
 from .planner import Facts
 from .saved_settings import GENERATED_SUBJECT, Archive
 from .services import MONITORING, changed, is_current, merged, start, wait_for_http
 from .settings import (BOARD_KEY, CERTIFICATE, CERTIFICATE_KEY, GATEWAY_KEY, NODE_DATA, NODE_KEY, ONCALL_KEY,
                        toml)
-from .system import (Failure, Table, attempt, public_key, read, read_toml, run, echo, version,
+from .system import (AS_VIGIE, Failure, Table, attempt, public_key, read, read_toml, run, echo, version,
                      with_generated_part, write)
 
 ETC = Path("/etc/vigie")
@@ -31,7 +32,6 @@ PROMETHEUS, ALERTMANAGER = Path("/etc/prometheus/prometheus.yml"), monitoring.AL
 #: Locked during a call. It names the process of the newest run, which is the only one that may continue.
 LOCK = Path("/run/vigie-install.lock")
 CALLS_OF_ANY_RUN = ("facts", "outdated", "saved_settings", "keep_settings")
-AS_VIGIE = ("runuser", "-u", "vigie", "--")
 PROFILE = f'if [ -r {ONCALL_KEY} ]; then export VIGIE_CONFIG="${{VIGIE_CONFIG:-{CLIENT}}}"; fi\n'
 #: Debian's units give up within a second if the VPN's address does not exist yet.
 KEEP_RESTARTING = "[Unit]\nStartLimitIntervalSec=0\n[Service]\nRestart=always\nRestartSec=5\n"
@@ -66,6 +66,15 @@ def monitoring_units(wanted: Table) -> Table:
     """Vigie's own unit watches the other two, and cannot if their settings are hand-written."""
     is_generated = all(merged(wanted["monitoring"][unit]) for unit in MONITORING)
     return {unit: files for unit, files in wanted["monitoring"].items() if is_generated or unit in MONITORING}
+
+
+def doctor_findings() -> list[str]:
+    doctor = attempt("vigie", "-C", CLIENT, "--json", "doctor")
+    report = json.loads(doctor.stdout or "{}")
+    if "troubles" not in report:
+        return [f"problem  `vigie doctor` failed: {doctor.stdout}{doctor.stderr}".rstrip()]
+    return [line for label, key in (("problem", "troubles"), ("warning", "warnings")) for one in report[key]
+            for line in (f"{label}  {one['what']}", f"         see /usr/share/doc/vigie/{one['page']}")]
 
 
 class Machine:
@@ -187,9 +196,11 @@ class Machine:
         """Without settings, removes the gateway that an earlier run started."""
         if text:
             self.update({str(GATEWAY): text})
-            lines = run(*AS_VIGIE, "vigie-pacs", "--check", GATEWAY).splitlines()
-            self.warnings += [f"vigie-pacs --check: {line.strip()}" for line in lines
-                              if re.search("FAILED|NO HOSPITAL", line)]
+            check = attempt(*AS_VIGIE, "vigie-pacs", "--check", "--strict", GATEWAY)
+            if check.returncode == os.EX_UNAVAILABLE:
+                self.warnings.append(f"vigie-pacs --check has found a fault:\n{check.stdout.rstrip()}")
+            elif check.returncode:
+                raise Failure(f"`vigie-pacs --check` failed:\n{check.stderr.rstrip()}")
             start("vigie-pacs", [GATEWAY])
         elif has_own_gateway():
             services.stop("vigie-pacs")
@@ -262,21 +273,29 @@ class Machine:
             data, backup = Path(folder, "data"), shutil.move(UPLOAD, folder)
             run(*AS_VIGIE, "vigie", "restore", backup, data, "--key", secret.name, "--for", SITE,
                 *(f"--signer={one}" for one in signers))
-            recover = (*AS_VIGIE, "vigie", "recover", str(data), "--for", str(SITE))
-            if (asked := attempt(*recover)).returncode:  # it asks for the names that it has printed
-                lost = "".join(re.findall(r"Centres to give up: ([^.]*)", asked.stderr))
-                run(*recover, *(f"--lost={name}" for name in lost.split(", ")))
+            recover = (*AS_VIGIE, "vigie", "--json", "recover", str(data), "--for", str(SITE))
+            plan = json.loads(run(*recover, "--dry-run"))
+            run(*recover, *(f"--lost={name}" for name in plan["lost"]))
             data.rename(node_data())
         self.start_node(site)
-        return "\n".join(line for line in asked.stderr.splitlines() if not re.match("vigie:|Warning", line))
+        return str(plan["losses"]).rstrip()
 
-    def retire(self) -> bool:
-        """Returns whether its disk may have work that no other centre has."""
+    def stop_node(self) -> str:
+        """A reboot must not start it before its readmission. Returns a warning about unforwarded work."""
+        if node_data().resolve().is_mount():
+            raise Failure(f"{node_data()} is a mount point, and cannot be set aside: rejoin by hand")
+        services.stop("vigied")
+        return discarded_data.unforwarded(node_data())
+
+    def set_data_aside(self) -> None:
+        discarded_data.set_aside(node_data(), ETC / read_toml(SITE).get("guard_file", f"{node_data()}.guard"))
+
+    def retire(self) -> str:
+        """Returns a warning about unforwarded work."""
         services.stop("vigied", "vigie-board", "vigie-pacs", "vigie-backup.timer", *MONITORING,
                       "vigie-watch-prometheus")
         shutil.rmtree(ETC / "settings", ignore_errors=True)  # the other centres' secrets
-        unforwarded = attempt(*AS_VIGIE, "vigie", "--json", "journal", "kept", node_data())
-        return bool(unforwarded.stdout or unforwarded.stderr)
+        return discarded_data.unforwarded(node_data())
 
     def check(self, wanted: Table, centres: list[str]) -> None:
         if all([self.update(wanted["monitoring"][unit], "prometheus") for unit in MONITORING]):
@@ -289,9 +308,8 @@ class Machine:
         """Returns what the operator should look at."""
         if must_back_up():
             run("systemctl", "start", "vigie-backup")
-        doctor = attempt("vigie", "-C", CLIENT, "doctor")
-        findings = [row for row in (doctor.stdout + doctor.stderr).splitlines() if not row.startswith("ok")]
-        return findings + [f"warning  {text}" for text in dict.fromkeys(self.warnings)]
+        self.warnings += discarded_data.reminders(node_data())
+        return doctor_findings() + [f"warning  {text}" for text in dict.fromkeys(self.warnings)]
 
 
 def answer(machine: Machine, request: Table) -> object:

@@ -13,6 +13,7 @@ ACTIONS = {
     "found": "found the federation; the remaining steps are planned once it runs",
     "restore": "restore the backup; the remaining steps are planned once it runs",
     "add": "add it as a learner", "replace": "readmit it with an empty disk",
+    "rejoin": "stop its node, set its data aside, and readmit it",
     "move": "announce its new address", "promote": "make it a voter", "rotate": "rotate its key",
     "upgrade": "install the package, and restart", "remove": "remove it, and revoke its machine's accounts",
     "retire": "stop its former machine, which keeps its data", "monitor": "update its monitoring",
@@ -58,6 +59,7 @@ class Goal:
     restores: bool = False
     reinstall: list[str] = field(default_factory=list)
     rotate: list[str] = field(default_factory=list)
+    rejoin: list[str] = field(default_factory=list)
 
 
 class Step(NamedTuple):
@@ -95,8 +97,11 @@ class Plan:
             yield f"the code of {name} is {site['code']}"
         if site and site["member"] == "voter" and centre.role != "voter":
             yield f"{name} is a voter, and an inventory cannot take its vote away"
+        if name in self.goal.rejoin and not site:
+            yield f"{name} cannot rejoin: no other centre in service lists it, so it may have the only copy"
         if not facts:
-            if not (site or self.goal.restores) or name in self.goal.reinstall + self.goal.rotate:
+            is_named = name in self.goal.reinstall + self.goal.rotate + self.goal.rejoin
+            if not (site or self.goal.restores) or is_named:
                 yield f"{name} cannot be reached at {centre.address}, or was installed by hand"
             return
         if facts.version != self.goal.version and not (self.goal.has_package and facts.has_data):
@@ -127,28 +132,36 @@ class Plan:
         else:
             self.add("found", ", ".join(self.names))
 
+    def keeps_data(self, name: str) -> bool:
+        return self.machines[name].has_data and name not in self.goal.rejoin
+
     def admission(self, name: str) -> str:
         """The action for an empty machine. `add` also completes an admission that was interrupted."""
         site = self.sites.get(name)
-        is_awaited = site and site["wanted"] == "learner" and self.machines[name].key in site["keys"]
-        return "add" if not site or (is_awaited and name not in self.goal.reinstall) else "replace"
+        if not site:
+            return "add"
+        if self.machines[name].key not in site["keys"]:
+            return "replace"
+        if name in self.goal.rejoin:
+            return "rejoin"
+        return "add" if site["wanted"] == "learner" and name not in self.goal.reinstall else "replace"
 
     def plan_arrivals(self) -> None:
         """Brings centres into service before anything takes one out."""
         centres = [centre for centre in self.goal.centres if centre.name in self.machines]
-        empty = {name: self.admission(name) for name, facts in self.machines.items() if not facts.has_data}
+        empty = {name: self.admission(name) for name in self.machines if not self.keeps_data(name)}
         # Together, because a site.toml must list an odd number of voters.
         self.steps += [Step(action, name) for name, action in empty.items() if name not in self.running]
         for centre in sorted(centres, key=lambda one: (one.name in self.running, one.name in empty)):
             name, facts = centre.name, self.machines[centre.name]
-            has_moved = facts.has_data and facts.address != centre.address
+            has_moved = name not in empty and facts.address != centre.address
             if has_moved or (name in empty and name in self.running):
                 self.add(empty.get(name, "move"), name)
             if self.survey.former.get(name, facts).key != facts.key:  # else one machine has both addresses
                 self.add("retire", name)
             if name in empty or has_moved or (name not in self.running and facts.outdated):
                 self.add("configure" if facts.version == self.goal.version else "upgrade", name)
-            votes = facts.has_data and self.sites.get(name, {}).get("member") == "voter"
+            votes = name not in empty and self.sites.get(name, {}).get("member") == "voter"
             if centre.role == "voter" and not votes:
                 self.add("promote", name)
 
@@ -192,6 +205,9 @@ class Plan:
                 alone = [one for one, centres in self.survey.hospitals.items() if centres == [name]]
                 if alone and name in self.survey.former:
                     yield f"No order from {', '.join(alone)} arrives until it is sent to the new address."
+            if action == "rejoin":
+                state = "is in service, but" if name in self.running else "is out of service, and"
+                yield f"{name} {state} gives up its data. Any unforwarded reports must be entered again."
         if any(facts.backup_key not in ("", self.goal.backup_key) for facts in self.machines.values()):
             yield "The backup key changes. New backups can be read only with the key of this folder."
 
@@ -234,7 +250,7 @@ class Plan:
         for action, name in self.steps:
             restarts = action in ("upgrade", "rotate") or (
                 action == "configure" and "vigied" in self.machines[name].outdated)
-            leaves = action in ("replace", "remove")
+            leaves = action in ("replace", "rejoin", "remove")
             is_needed = name in voters & running and (leaves or (restarts and len(voters) > 1))
             if leaves:
                 voters.discard(name)
@@ -245,5 +261,5 @@ class Plan:
                        + (f"bring back {down}" if down else "add voters"))
             if action == "promote":
                 voters.add(name)
-            if restarts or (action == "configure" and not self.machines[name].has_data):
+            if restarts or (action == "configure" and not self.keeps_data(name)):
                 running.add(name)

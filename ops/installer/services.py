@@ -10,6 +10,9 @@ from .watch_prometheus import fetch
 
 #: Each is a Debian package and its unit, with the port of its web interface.
 MONITORING = {"prometheus": 9090, "prometheus-alertmanager": 9093}
+#: A new machine has no package lists, and old ones name files that the mirror has dropped. It may fail,
+#: as when one source is down: the installation then tells whether the lists suffice.
+APT_UPDATE = ("apt-get", "update")
 APT_INSTALL = ("DEBIAN_FRONTEND=noninteractive", "apt-get", "-oDPkg::Lock::Timeout=300", "install", "--yes")
 #: Keeps a package from starting its services before they have their settings.
 NO_START = "SYSTEMD_OFFLINE=1"
@@ -61,7 +64,11 @@ def install_monitoring_packages() -> None:
     missing = [name for name in MONITORING
                if attempt("dpkg-query", "-W", "-f", "${db:Status-Status}", name).stdout != "installed"]
     if missing:
-        run("env", NO_START, *APT_INSTALL, "--no-install-recommends", "--no-upgrade", *missing)
+        update = attempt(*APT_UPDATE)
+        try:
+            run("env", NO_START, *APT_INSTALL, "--no-install-recommends", "--no-upgrade", *missing)
+        except Failure as failure:
+            raise Failure(f"{update.stderr}{failure}", failure.code) from None
         stop(*missing)  # with Debian's settings they would listen on all addresses
 
 

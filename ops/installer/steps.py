@@ -27,7 +27,7 @@ class Steps:
         #: A copy of client.toml with the machines' real keys: another administrator may have changed them.
         self.live_file = scratch / "client.toml"
         self.key_file = self.folder / read_toml(self.client_file).get("key_file", "admin.key")
-        self.federation, self.survey = Federation(self.live_file), Survey()
+        self.federation, self.survey = Federation(self.live_file, *options.patience), Survey()
         self.channels: dict[str, Channel] = {}  # by address
         self.former: dict[str, str] = {}  # the addresses of machines that the inventory no longer lists
         self.silenced: set[str] = set()
@@ -136,6 +136,16 @@ class Steps:
         self.federation.run("site", "rejoin", name, f"--key={key}", f"--address={centre.endpoint(PEER_PORT)}",
                             "--wait=60")
 
+    def rejoin(self, name: str) -> None:
+        """The first data directory to connect after the readmission is accepted: it must be empty."""
+        self.silence(name)
+        if warning := self.at(name).call("stop_node"):
+            echo(f"WARNING: at {name}, {warning}")
+        self.at(name).call("set_data_aside")
+        self.survey.machines[name].has_data = False
+        self.federation.run("site", "rejoin", name, f"--address={self.centres[name].endpoint(PEER_PORT)}",
+                            "--wait=60")
+
     def move(self, name: str) -> None:
         self.federation.run("site", "move", f"{name}={self.centres[name].endpoint(PEER_PORT)}")
 
@@ -172,9 +182,8 @@ class Steps:
         self.federation.authorise(Centre(name, "", ""), dict.fromkeys(ACCOUNTS, ""))
 
     def retire(self, name: str) -> None:
-        if self.channels[self.former[name]].call("retire"):
-            echo(f"WARNING: {self.former[name]} may have orders or reports that no other centre has. Now do "
-                 "step 3 of ops/docs/runbook-rejoin.md#rejoin-on-the-same-machine there")
+        if warning := self.channels[self.former[name]].call("retire"):
+            echo(f"WARNING: at {self.former[name]}, {warning}")
 
     def monitor(self, name: str) -> None:
         self.prepare(name)

@@ -35,13 +35,13 @@ class Installation(Steps):
                 yield name, Facts(**channel.call("facts", self.inventory.federation, name))
 
     def connect(self) -> None:
-        """Nobody can run `vigie join` for a centre that is down, so it is awaited only with --reinstall."""
+        """Nobody can run `vigie join` for a centre that is down, so it is awaited only if it is named."""
         addresses = {name: centre.address for name, centre in self.centres.items()}
         self.log_in(addresses, () if self.options.dry_run else self.options.package)
         if len(self.channels) < len(addresses):
             self.survey_centres()
             self.offer_joins({name: address for name, address in addresses.items()
-                              if name in self.options.reinstall or self.options.restore
+                              if name in self.options.reinstall + self.options.rejoin or self.options.restore
                               or self.survey.sites.get(name, {}).get("in_service", True)})
 
     def survey_centres(self) -> None:
@@ -49,6 +49,7 @@ class Installation(Steps):
         self.survey = Survey(machines=machines, was_founded=self.client_file.exists())
         self.trust({name: facts.key for name, facts in machines.items()
                     if facts.has_data and facts.key and not facts.is_by_hand})
+        self.trust(dict.fromkeys(self.options.rejoin, ""))  # its view of the federation may be wrong
         is_founding = not self.survey.was_founded and any(facts.founding for facts in machines.values())
         if not is_founding and self.federation.find_service():
             hospitals = self.federation.directory().get("establishment", [])
@@ -87,7 +88,8 @@ class Installation(Steps):
                     facts.outdated = self.at(name).call("outdated", self.wanted(name, members))
         self.find_settings()
         return Plan(Goal(self.inventory.centre, version(), self.backup_key, bool(options.package),
-                         bool(options.restore), options.reinstall, options.rotate_key), self.survey)
+                         bool(options.restore), options.reinstall, options.rotate_key, options.rejoin),
+                    self.survey)
 
     def inventory_changes(self) -> tuple[Table, dict[str, str]]:
         """The newest record of an applied inventory, and what this run changes in it."""
@@ -216,7 +218,8 @@ class Installation(Steps):
 def check_options(inventory: Inventory, options: argparse.Namespace) -> None:
     if inventory.administrator.lower().startswith(tuple(f"{name}-" for name, _ in ACCOUNTS.values())):
         raise Failure("administrator: this name is reserved for a machine's account")
-    if unknown := {*options.reinstall, *options.rotate_key} - {centre.name for centre in inventory.centre}:
+    named = {*options.reinstall, *options.rotate_key, *options.rejoin}
+    if unknown := named - {centre.name for centre in inventory.centre}:
         raise Failure(f"it has no centre {min(unknown)}", os.EX_USAGE)
     own = read_toml(options.inventory.with_name("client.toml")).get("federation")
     if own not in (None, inventory.federation):

@@ -8,9 +8,9 @@ from demonstration import TIMEOUT, Demonstration
 from federation import Trouble
 from federation.board import Board, Refused
 from hospitals import mllp
+from hospitals.scripts import IMAGES, critical_code
 from hospitals.stories import Story
 from hospitals.traffic import Message
-from past_weeks import IMAGES, critical_code
 
 Row = dict[str, Any]
 REGULATOR = 202

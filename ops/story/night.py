@@ -30,6 +30,7 @@ from federation.board import Refused  # noqa: E402
 from hospitals import traffic  # noqa: E402
 from hospitals.catalogue import ABDOMEN, KINDS, PLAIN_CT, Kind  # noqa: E402
 from hospitals.hazards import CONTRAST_ALLERGIES, Hazard  # noqa: E402
+from hospitals.scripts import ZONE  # noqa: E402
 from hospitals.stories import Stories, Story  # noqa: E402
 
 GUEST_HOSPITAL = generator.STAR
@@ -55,7 +56,7 @@ def roster(federation: Demonstration, readers: tuple[int, ...]) -> str:
     first nights have all who take part. The last ones are thinly staffed."""
     people = {one["id"]: one for one in federation.toml("directory.toml")["person"]}
     team = [people[one] for one in readers]
-    first = (datetime.now(past_weeks.ZONE) - timedelta(hours=8)).date()
+    first = (datetime.now(ZONE) - timedelta(hours=8)).date()
     return "".join(f'\n[[shift]]\nperson = "{reader["name"]}"\nsite = "{reader["site"]}"\n'
                    f"from = {first + timedelta(day)}T18:00:00\n"
                    f"until = {first + timedelta(day + 1)}T08:00:00\n"

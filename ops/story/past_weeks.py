@@ -9,13 +9,12 @@ import subprocess
 import time
 from datetime import date, datetime, timedelta
 from pathlib import Path
-from typing import Any
-from zoneinfo import ZoneInfo
 
 from demonstration import SITES, Demonstration
 from federation import Trouble
 from hl7_text import framed
 from hospitals import traffic
+from hospitals.scripts import ZONE, exam_script, milliseconds
 from hospitals.stories import HOSPITALS, Stories, Story
 
 #: A staffing study wants 21 days and 1,000 readings.
@@ -23,8 +22,6 @@ DAYS, EXAMS_PER_DAY = 23, range(44, 62)
 SEED = 99001
 HOUR_MS = 3_600_000
 SHIFT_MS = 8 * HOUR_MS
-IMAGES = {"CT": 420, "MR": 180}
-ZONE = ZoneInfo("Europe/Paris")
 
 
 def stories_until(today: date) -> list[Story]:
@@ -38,27 +35,6 @@ def former_stories(federation: Demonstration) -> list[Story]:
     """The stories that write() gave this federation, up to two days before it did."""
     today = date.fromisoformat(json.loads(Path(federation.path("past", "script.json")).read_bytes())["today"])
     return [story for story in stories_until(today) if (today - story.at.date()).days > 2]
-
-
-def milliseconds(local: datetime) -> int:
-    return int(local.replace(tzinfo=ZONE).timestamp() * 1000)
-
-
-def critical_code(story: Story) -> str:
-    return "CRITIQUE" if story.critical else ""
-
-
-def exam_script(story: Story, expected_minutes: int, rng: random.Random) -> dict[str, Any]:
-    def around(minutes: float) -> int:
-        return int(minutes * 60_000 * rng.lognormvariate(0, 0.3))
-    is_vital = story.urgency == "p0"
-    return {"at": milliseconds(story.at), "feed": story.hospital.name + "-ris",
-            "protocol": story.kind.protocol, "urgency": story.urgency,
-            "images": IMAGES.get(story.kind.modality, 2),
-            "report": story.report, "critical": critical_code(story),
-            "regulation_ms": around(0.7 if is_vital else 2.5),
-            "acquisition_ms": around(10 if is_vital else 25),
-            "reading_ms": around(6 if is_vital else expected_minutes * 0.85)}
 
 
 def shifts(begin: int, end: int) -> list[dict[str, int]]:

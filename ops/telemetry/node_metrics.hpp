@@ -171,6 +171,14 @@ struct StorageMetrics : MetricGroup {
   Gauge& free_bytes =
       gauge("vigie_storage_free_bytes", "Free space on the data directory's file system");
   Gauge& size_bytes = gauge("vigie_storage_size_bytes", "Size of the data directory's file system");
+  Gauge& backup_free_bytes =
+      gauge("vigie_storage_backup_free_bytes", "Free space on the last backup's file system");
+  Gauge& backup_size_bytes = gauge("vigie_storage_backup_size_bytes",
+                                   "Size of the last backup's file system; 0 if unknown");
+  Gauge& audit_free_bytes =
+      gauge("vigie_storage_audit_free_bytes", "Free space on the audit trail's file system");
+  Gauge& audit_size_bytes =
+      gauge("vigie_storage_audit_size_bytes", "Size of the audit trail's file system");
   Gauge& journal_bytes = gauge("vigie_storage_journal_bytes", "Bytes of the journal on disk");
   Gauge& intake_stopped = gauge("vigie_storage_intake_stopped",
                                 "1 while requests are refused because the disk is full");
@@ -282,6 +290,10 @@ struct RoomMetrics : MetricGroup {
                           "1 while an HL7 link fails, or its hospital's certificate expires soon"};
   /// By room, stage, urgency and wait.
   GaugeSet waits_due{metrics_, "vigie_waits_due", "Waits that are due and not deferred"};
+  Gauge& exams_idle = gauge("vigie_exams_idle", "Exams to which nothing has happened for a week");
+  /// By table.
+  GaugeSet table_used{metrics_, "vigie_table_used_ratio",
+                      "How full a table is that refuses new rows at its bound"};
   /// By centre, establishment, kind, phone and urgency.
   GaugeSet outstanding{
       metrics_, "vigie_outstanding_seconds",

@@ -38,8 +38,11 @@ KINDS: dict[str, tuple[str, int, dict[str, str]]] = {
 TICKET_KINDS: dict[str, tuple[str, int, dict[str, str]]] = {
     'link_relayed': ('LinkRelayed', 2, ABOUT_NICE), 'clock_wrong': ('ClockWrong', 2, ABOUT_NICE),
     'retention_suspended': ('RetentionSuspended', 60, {}), 'calendars_end': ('CalendarsEnd', 60, {}),
+    **{f'{disk}_disk_filling': ('DiskFilling', 10, NICE) for disk in ('backup', 'audit', 'board')},
     'disk_filling': ('DiskFilling', 10, NICE), 'disk_slow': ('DiskSlow', 10, NICE),
     'link_fails': ('LinkFails', 2, DAX | {'reason': 'tls_failed'}), 'key_ends': ('KeyEnds', 0, {}),
+    'right_ends': ('RightEnds', 0, {}), 'agreement_ends': ('RightEnds', 0, {}),
+    'roster_ends': ('RosterEnds', 0, {}),
     'board_certificate_ending': ('CertificateEnds', 0, NICE), 'gateway_down': ('PacsGatewayFails', 15, NICE),
     'records_damaged': ('DiskDamaged', 0, NICE), 'snapshot_unreadable': ('SnapshotUnreadable', 0, NICE),
     'peer_refused': ('RemovedCentreRuns', 5, {'subject': 'gone'})}
@@ -126,7 +129,13 @@ def each_kind() -> Iterator[Scenario]:
     for kind, (alert, grace, _) in TICKET_KINDS.items():
         tickets.lists(kind, range(1, 62)).lists(kind, range(1, 62), 'lyon')
         tickets.fires(grace, alert, 0).fires(grace + 1, alert).fires(62, alert, 0)
-    yield tickets.has_paged(0)
+    yield tickets.has_paged(0).counts(5, 'ALERTS{role="first"}', 1)
+    keys = Scenario('a key alerts under the roles that the node names', 2)
+    keys.export('nice', 'vigie_key_expiry_timestamp_seconds', [5] * 3, role='requester')
+    for role in ('gateway', 'reader'):
+        keys.lists('key_ends', range(3), reason=role, role='engineer')
+        keys.counts(2, f'ALERTS{{role="{role}"}}', 1)
+    yield keys.fires(2, 'KeyEnds', 2)
 
 
 def witnesses() -> Iterator[Scenario]:
@@ -175,6 +184,11 @@ def waits() -> Iterator[Scenario]:
         for room, counts in (('shared', ['_', 1, 0, 1]), ('local', ['_', 1, 1, 1])):  # first an older node
             one.export('lyon', 'vigie_waits_due', counts, room=room, wait=wait, urgency='p2')
         yield one.fires(0, alert).fires(1, alert).fires(2, alert, 0).fires(3, alert)
+    for alert, kind in (('ExamsIdle', 'exams_idle'), ('TableFilling', 'table_filling')):
+        one = Scenario(f'all centres raise one ticket {alert}', 4)
+        for site in SITES:
+            one.export(site, 'vigie_problem', [0, 0, 0, 'stale', 'stale'], kind=kind, scope='federation')
+        yield one.fires(2, alert).fires(4, alert, 0).has_paged(0)
     yield (Scenario('a page for a local request names its centre', 1, {'lyon': always})
            .lists('request_waits', always, **NICE)
            .expect_page('VigieStaffNeeded', 'Call in staff for a p1 at nice. An urgent request is waiting '

@@ -7,8 +7,8 @@ import unittest
 
 sys.dont_write_bytecode = True
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / 'ops'))
-from reference import (INLINE, PAGE, ROOT, WAITS_PAGE, emitted_keys, macro_rows, regenerated,  # noqa: E402
-                       sources, written_keys)
+from reference import (BOUND_COLUMNS, BOUNDS_PAGE, INLINE, LIMITS, PAGE, ROOT, WAITS_PAGE,  # noqa: E402
+                       constants_in, emitted_keys, macro_rows, regenerated, sources, written_keys)
 
 #: Files with words for people, or with keys that have a page of their own.
 LEFT_OUT = {'capacity_command', 'capacity_text', 'demonstration', 'kpi_table', 'sayings', 'keystrokes',
@@ -18,7 +18,7 @@ NOT_PRINTED = {('search_command', 'search_query'), ('local_command', 'add_local'
                ('patient_listing', 'patient_argument'), ('patient_listing', 'visit_patient_exams'),
                ('export_command', 'export_argument'), ('export_command', 'fetch_export_rows'),
                ('export_command', 'data_dictionary'), ('table_export_command', 'add_table_export'),
-               ('request', 'request_of'), ('text_entry', 'review')}
+               ('request', 'request_of'), ('text_entry', 'review'), ('program', 'is_synonym')}
 #: The sources in config/settings that read each sample.
 READERS = {'site.toml': ('site_reader', 'feed_reader'), 'client.toml': ('client_file', 'centres'),
            'board.toml': ('board_file', 'centres'), 'pacs.toml': ('pacs/pacs_file',)}
@@ -38,6 +38,14 @@ class Reference(unittest.TestCase):
         times = page.partition('\n## Default times\n')[2].partition('\n## ')[0]
         self.assertEqual(set(re.findall(r'(?m)^\| `(\w+)`', times)),
                          {row[2] for row in macro_rows('actors/core/views/waits.inc', 'WAIT')})
+
+    def test_each_limit_has_one_row_on_the_page_of_bounds(self) -> None:
+        page = BOUNDS_PAGE.read_text('utf-8')
+        self.assertEqual(page.splitlines(), regenerated(page).splitlines(), 'run ops/reference.py')
+        listed = [name for macro in BOUND_COLUMNS for row in macro_rows('actors/core/views/bounds.inc', macro)
+                  for name in row[0].split() if ':' not in name]
+        self.assertCountEqual(listed, constants_in(LIMITS))
+        self.assertEqual(len(listed), LIMITS.read_text('utf-8').count('constexpr'))
 
     def test_a_stale_list_is_rewritten_and_its_notes_are_kept(self) -> None:
         self.assertEqual(regenerated('| <!--op:side-->`gone`, `exam`. `note` |'),

@@ -98,7 +98,7 @@ class CommandGenerator {
       case N::answer_cancel: return AnswerCancel{id, coin(), why};
       case N::hand_over: return HandOver{ref, coin(), why};
       case N::tell_result: return TellResult{id, "ward", "it bleeds", shown_results(chance_, state_, exam_)};
-      case N::ack_critical: return AckCritical{ref};
+      case N::ack_critical: return AckCritical{ref, shown_results(chance_, state_, exam_)};
       case N::ack_report: return AckReport{ref, {pick<std::uint16_t>(1, 2)}};
       case N::close_task: return CloseTask{id, task(), why, revision()};
       case N::link_order: return LinkOrder{id, {order.key.legal_entity, "H", "L" + std::to_string(id.value)}};

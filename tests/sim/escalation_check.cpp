@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "actors/core/room/idle.hpp"
 #include "actors/core/views/exam_list.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/incidents.hpp"
@@ -137,6 +138,15 @@ std::set<std::string> pages_for(const replies::ExamRow& row,
   return kinds;
 }
 
+/// T71. A critical result must keep paging, unless it was idle before level 12.
+bool is_left_to_ticket(const room::State& state, const Exam& exam, FedTime now) {
+  const FedTime since = room::idle_since(state, state.directory(), exam, now);
+  if (!since) return false;
+  const FedTime upgrade = state.scalars().level_12_at;
+  return !has(exam.flags, ExamFlag::critical) ||
+         since + room::idle_after <= (upgrade ? upgrade : now);
+}
+
 }  // namespace
 
 void EscalationCheck::Clock::restart(FedTime at) {
@@ -235,6 +245,7 @@ void EscalationCheck::note_escalation(const Exam& exam, Clock& clock, FedTime no
 void EscalationCheck::check_clock(const room::State& state, const Exam& exam,
                                   std::optional<Clock>& clock, FedTime now) {
   if (!clock || now <= clock->deadline) return;
+  if (clock->has_escalated && is_left_to_ticket(state, exam, now)) return clock->restart(now);
   findings_.add("liveness",
                 "a " + std::string(name_of(exam.urgency)) + " left at " + std::string(clock->step) +
                     " has neither advanced nor " +

@@ -50,7 +50,11 @@ bool TextRules::settles(const Step& step, const CriticalMark& mark) {
     if (call->seen) return call->seen >= mark.index;
     return step.sender->role != Role::reader || step.sender->person == mark.author;
   }
-  return step.done<AckCritical>() || step.closes(TaskKind::critical_result);
+  if (const AckCritical* ack = step.done<AckCritical>())
+    return !ack->seen || ack->seen >= mark.index;
+  if (!step.closes(TaskKind::critical_result)) return false;
+  const LogIndex seen = step.done<CloseTask>()->seen;
+  return !seen || seen >= mark.index;
 }
 
 void TextRules::expect_mark(const Step& step, CriticalMark mark, Family& family) {

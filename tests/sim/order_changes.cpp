@@ -32,6 +32,8 @@ class ChangeAssistant final : public PeriodicCaller {
     if (concern == Concern::hazard && chance_.percent(50))
       amend.assessment.new_hazards.add(static_cast<HazardTopic>(chance_.below(6)));
     amend.assessment.changes_filing = is_final(exam.state);
+    amend.assessment.sets_vital_cue = concern == Concern::question || concern == Concern::region;
+    amend.assessment.vital_cue = static_cast<VitalCue>(exam.id.value % 3);
     const std::uint32_t revision = exam.stops.revision() + (chance_.percent(70) ? 1 : 0);
     town_.centre(caller_.door())
         .propose(amend, [this, id = exam.id, revision](const Answer& answer) {

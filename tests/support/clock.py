@@ -23,6 +23,11 @@ class Clock:
     def now(self):
         return datetime.now().astimezone() + self.skipped
 
+    def skip(self, duration):
+        """Does not wait, so the programs may be stopped."""
+        self.skipped += duration
+        self.levers.set("skipped_ms", self.skipped // timedelta(milliseconds=1))
+
     def advance(self, step=timedelta(minutes=1), **duration):
         """Returns when every running node has applied the deadlines that passed. It needs a leader.
 
@@ -30,8 +35,7 @@ class Clock:
         @param step A deadline fires up to this much late, which delays those that count from it."""
         end = self.skipped + timedelta(**duration)
         while self.skipped < end:
-            self.skipped = min(end, self.skipped + step)
-            self.levers.set("skipped_ms", self.skipped // timedelta(milliseconds=1))
+            self.skip(min(step, end - self.skipped))
             # Every log entry fires the deadlines that are due, and this refused one does nothing else.
             self.nodes.vigie("level", "1", code=os.EX_DATAERR, patience=50)
         self.nodes.catch_up()

@@ -73,6 +73,20 @@ class Screen:
         os.close(self.keyboard)
 
 
+def printed_on_terminal(nodes: Nodes, person: int, *words: str) -> str:
+    """The standard output of a command that ends by itself, on 80 columns."""
+    screen, terminal = pty.openpty()
+    termios.tcsetwinsize(terminal, (24, 80))
+    seen = b""
+    with subprocess.Popen([nodes.program("vigie"), "-C", nodes.person(person), *words], stdout=terminal):
+        os.close(terminal)
+        with contextlib.suppress(OSError):
+            while more := os.read(screen, 65536):
+                seen += more
+    os.close(screen)
+    return seen.decode().replace("\r", "")
+
+
 OpenConsole = Callable[[int, str], Screen]  # the fixture `console`: a person and a subcommand
 
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "actors/core/room/idle.hpp"
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/late_reports.hpp"
@@ -26,7 +27,10 @@ struct Check {
 void check_derived_tasks(Check& check, const Exam& e) {
   const State& state = check.room.state();
   const bool is_marked = has(e.flags, ExamFlag::centre_lost);
-  check.expect(is_marked == (levels::opens_phone_task(check.room.level()) && is_stranded(state, e)),
+  const bool is_needed = levels::opens_phone_task(check.room.level()) && is_stranded(state, e);
+  const bool is_spared = is_needed && levels::knows_idle_exams(check.room.level()) &&
+                         idle_since(state, state.directory(), e, state.scalars().at);
+  check.expect(is_marked == is_needed || is_spared,
                "an urgent exam without images has had its phone task while its centre is lost", e);
   check.expect(is_marked || !has_task(e, TaskKind::phone_hospital),
                "a phone task closes when it no longer applies", e);

@@ -4,10 +4,17 @@
 #include <array>
 #include <tuple>
 
+#include "actors/core/room/idle.hpp"
 #include "actors/core/room/rules/levels.hpp"
 #include "messages/types/base/limits.hpp"
+#include "messages/types/protocol/request_rank.hpp"
 
 namespace vigie::room {
+
+Urgency listed_urgency(const State& state, const ExamBrief& brief) {
+  const bool may_have_cue = brief.has_follow_up && brief.state < ExamState::protocolled;
+  return may_have_cue ? waiting_urgency(*state.exams().find(brief.id)) : brief.urgency;
+}
 
 std::function<bool(const ExamBrief&)> late_filter(const State& state, const Directory& directory,
                                                   FedTime now) {
@@ -32,7 +39,7 @@ std::function<bool(const ExamBrief&)> late_filter(const State& state, const Dire
 }
 
 Listing list_exams(const State& state, const std::function<bool(const ExamBrief&)>& matches) {
-  using Rank = std::tuple<bool, Urgency, bool, ExamId>;
+  using Rank = std::tuple<bool, bool, Urgency, bool, ExamId>;
   std::vector<Rank> ranks;
   Listing listing;
   state.briefs().each([&](const ExamBrief& exam) {
@@ -40,7 +47,9 @@ Listing list_exams(const State& state, const std::function<bool(const ExamBrief&
     ++listing.counts[static_cast<std::size_t>(exam.state)][static_cast<std::size_t>(exam.urgency)];
     const bool is_finished = !exam.is_open && !exam.has_task;
     const bool needs_person = exam.has_task || exam.is_pinned;
-    ranks.emplace_back(is_finished, exam.urgency, !needs_person, exam.id);
+    const bool is_idle = levels::knows_idle_exams(state.scalars().level) &&
+                         idle_since(state, exam, state.scalars().at);
+    ranks.emplace_back(is_idle, is_finished, listed_urgency(state, exam), !needs_person, exam.id);
   });
   listing.matching = ranks.size();
   const std::size_t listed = std::min(ranks.size(), limits::hand_over_count);

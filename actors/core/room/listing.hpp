@@ -11,6 +11,9 @@
 
 namespace vigie::room {
 
+/// waiting_urgency(), without decoding an ordinary exam.
+Urgency listed_urgency(const State& state, const ExamBrief& brief);
+
 struct Listing {
   std::vector<ExamId> exams;  ///< at most limits::hand_over_count
   std::size_t matching = 0;   ///< listed or not
@@ -22,7 +25,8 @@ std::function<bool(const ExamBrief&)> late_filter(const State& state, const Dire
                                                   FedTime now);
 
 /// The exams for which `matches` holds, by id. If they are too many, the most urgent ones in order
-/// of urgency; exams that need no more work come last. Cost: one pass over the briefs.
+/// of urgency; exams that need no more work follow, and idle ones come last. Cost: one pass over
+/// the briefs.
 Listing list_exams(const State& state, const std::function<bool(const ExamBrief&)>& matches);
 
 }  // namespace vigie::room

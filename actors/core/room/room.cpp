@@ -124,6 +124,10 @@ Answer on_set_level(Context& ctx, const SetLevel& command) {
     });
     for (const ExamId id : to_update) (void)ctx.state.edit_exam(id);
   }
+  if (!levels::knows_idle_exams(before) && levels::knows_idle_exams(command.level))
+    scalars.level_12_at = ctx.at;
+  if (!levels::drops_finished_shifts(before) && levels::drops_finished_shifts(command.level))
+    trim_crowded_roster(ctx);
   if (before < routing::level_of_paediatric_preference &&
       command.level >= routing::level_of_paediatric_preference)
     give_to_free(ctx);
@@ -173,6 +177,7 @@ Answer on_apply_directory(Context& ctx, const ApplyDirectory& command) {
       return refuse(kept.error());
   }
   directory->swaps = ctx.directory().swaps;
+  trim_roster(ctx, *directory);
   drop_undone_swaps(*directory);
   if (founds_with_privacy || founds_with_injections || founds_with_codes)
     on_set_level(ctx, {level});

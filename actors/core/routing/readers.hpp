@@ -14,7 +14,7 @@
 
 namespace vigie::routing {
 
-/// From this level on, the paediatric skill is preferred like any other, and no longer required.
+/// Below this level the paediatric skill is required. From it on, it is preferred like any other.
 inline constexpr Level level_of_paediatric_preference{12};
 
 /// A reader as routing sees him.

@@ -59,6 +59,7 @@ std::shared_ptr<const ExamCard> tracking_card(const ExamCard& whole) {
   card->urgency = whole.urgency;
   card->modality = whole.modality;
   card->flags = whole.flags;
+  card->vital_cue = whole.vital_cue;
   card->establishment = whole.establishment;
   card->placer_order = whole.placer_order;
   card->images = whole.images;

@@ -4,6 +4,7 @@
 #include <functional>
 #include <utility>
 
+#include "actors/core/room/idle.hpp"
 #include "actors/core/room/listing.hpp"
 #include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/rules/reports.hpp"
@@ -55,15 +56,15 @@ bool has_news_for(const View& v, const Exam& e, PersonId author) {
           }));
 }
 
-/// He had it in hand, lost it without a word of his, and nobody has signed it.
+/// The reader lost the exam without choosing to, and it is still open.
 bool was_left_by(PersonId reader, const Exam& e) {
-  const auto& shunned = e.excluded;  // by himself, or by the duty head
-  const bool has_written = std::any_of(e.reports.begin(), e.reports.end(), [&](const Report& r) {
+  if (!reader || e.last_reader != reader || !is_open(e)) return false;
+  if (e.reader == reader) return false;                          // still held
+  if (std::ranges::count(e.excluded, reader) > 0) return false;  // by the reader or the duty head
+  if (e.state == ExamState::held || e.reserved_for == reader) return false;  // sent back
+  return std::ranges::none_of(e.reports, [&](const Report& r) {
     return r.author == reader && r.kind != ReportKind::preliminary;
   });
-  return reader && e.last_reader == reader && e.reader != reader && is_open(e) && !has_written &&
-         std::find(shunned.begin(), shunned.end(), reader) == shunned.end() &&
-         e.state != ExamState::held && e.reserved_for != reader;  // nor sent back by himself
 }
 
 bool is_reader_of(const Exam& e, PersonId person) {
@@ -132,9 +133,22 @@ Choice choice_of(const View& v, const std::string& filter, const Viewer& viewer)
   }
   if (filter == "open") return [](const ExamBrief& e) { return e.awaits_report; };
   if (filter == "late") return room::late_filter(v.state, v.directory, v.now);
+  if (filter == "idle")
+    return
+        [&v](const ExamBrief& e) { return static_cast<bool>(room::idle_since(v.state, e, v.now)); };
   if (filter == "due") return due_filter(v, viewer);
   if (filter == "tasks") return [](const ExamBrief& e) { return e.has_task || e.is_cancel_asked; };
   return with_words(v, filter);
+}
+
+/// False if the list has none.
+bool drop_idle_row(const View& v, ExamList& list) {
+  const auto row = std::find_if(list.rows.rbegin(), list.rows.rend(), [&](const ListedExam& one) {
+    return static_cast<bool>(room::idle_since(v.state, v.directory, one.exam, v.now));
+  });
+  if (row == list.rows.rend()) return false;
+  list.rows.erase(std::next(row).base());
+  return true;
 }
 
 /// By urgency, then by state; states without an exam are left out.
@@ -169,7 +183,7 @@ Result<ExamList> select_exams(const View& v, const std::string& filter, const Vi
   for (const Exam& exam : room::closed_exams_with_task(v.state)) {
     ++list.matching;
     ++list.counts[static_cast<std::size_t>(exam.state)][static_cast<std::size_t>(exam.urgency)];
-    if (list.rows.size() < limits::hand_over_count) add_row(exam);
+    if (list.rows.size() < limits::hand_over_count || drop_idle_row(v, list)) add_row(exam);
   }
   return list;
 }
@@ -179,6 +193,7 @@ Json exam_list_json(const View& v, const ExamList& list, const Viewer& viewer) {
   reply.as_of = v.as_of();
   reply.complete = list.rows.size() == list.matching;
   reply.matching = list.matching;
+  if (viewer.only_hospital()) reply.only_hospital = v.establishment(viewer.only_hospital());
   add_counts(list.counts, reply);
   reply.exams.reserve(list.rows.size());
   for (const ListedExam& row : list.rows) {

@@ -10,6 +10,7 @@
 #include "actors/core/room/rules/local_room.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
+#include "actors/core/room/rules/twins.hpp"
 #include "actors/core/views/exam_actions.hpp"
 #include "actors/core/views/readings_view.hpp"
 #include "actors/core/views/released_facts.hpp"
@@ -83,6 +84,9 @@ std::vector<replies::TaskRow> tasks_of(const View& v, const Exam& e) {
                      .due_at = v.utc(t.due),
                      .overdue = t.is_overdue,
                      .only_new_text = room::is_text_review(e, t.kind)});
+    if (t.kind != TaskKind::phoned_before) continue;
+    tasks.back().twins = room::suspected_twins(e);
+    tasks.back().only_similar = e.has_only_similar_twins;
   }
   return tasks;
 }
@@ -279,6 +283,7 @@ replies::ExamRow row_of(const View& v, const Exam& e, Extent extent) {
   row.submitted = room::is_submitted(e);
   row.flags = replies::flag_names(e.flags);
   if (is_read_during_scan(e)) row.flags.emplace_back(replies::in_progress_flag);
+  if (pending_cue(e) != VitalCue::none) row.flags.emplace_back(flag_name(e.vital_cue));
   row.unread_messages = unread_counts(e);
   row.outdated_report = has_outdated_report(e);
   row.revision = e.stops.revision();

@@ -85,7 +85,8 @@ constexpr Millis certificate_warning = 24_h * 14;
 
 /// @param links Every centre's record of one feed.
 void add_link_incidents(const View& v, const std::map<SiteId, const LinkRecord*>& links,
-                        LinkDirection LinkRecord::* way, std::vector<replies::LinkIncident>& rows) {
+                        LinkDirection LinkRecord::* way, Millis notice,
+                        std::vector<replies::LinkIncident>& rows) {
   const auto newest = std::ranges::max_element(
       links, {}, [&](const auto& one) { return (one.second->*way).message_at; });
   const LinkDirection& last = newest->second->*way;
@@ -121,14 +122,13 @@ void add_link_incidents(const View& v, const std::map<SiteId, const LinkRecord*>
   for (const auto& [since, site] : down) {
     if (fault_at(site) == latest) add(site, name_of(latest), since);
   }
-  const bool ends_soon =
-      last.certificate_ends && last.certificate_ends < v.utc(v.now) + certificate_warning;
+  const bool ends_soon = last.certificate_ends && last.certificate_ends < v.utc(v.now) + notice;
   if (ends_soon && listed.empty()) add(newest->first, "certificate_ending", {});
 }
 
 }  // namespace
 
-std::vector<replies::LinkIncident> link_incidents(const View& v) {
+std::vector<replies::LinkIncident> link_incidents(const View& v, Millis ahead) {
   std::map<std::string_view, std::map<SiteId, const LinkRecord*>> feeds;
   const auto take = [&](const room::StoredLink& link) {
     const Site* site = v.directory.site(link.site);
@@ -140,7 +140,7 @@ std::vector<replies::LinkIncident> link_incidents(const View& v) {
   std::vector<replies::LinkIncident> rows;
   for (const auto& [name, links] : feeds) {
     for (const auto way : {&LinkRecord::inbound, &LinkRecord::outbound})
-      add_link_incidents(v, links, way, rows);
+      add_link_incidents(v, links, way, std::max(ahead, certificate_warning), rows);
   }
   std::ranges::stable_sort(rows, std::greater{},
                            [](const auto& row) { return std::pair(row.urgent, row.since); });

@@ -18,6 +18,7 @@ inline constexpr std::string_view feeds_argument = "feeds";
 std::vector<replies::FeedRow> feed_rows(const View& v);
 
 /// One row for each hospital, feed, direction and cause; at most limits::hand_over_count.
-std::vector<replies::LinkIncident> link_incidents(const View& v);
+/// @param ahead Lengthens the notice for a hospital's certificate.
+std::vector<replies::LinkIncident> link_incidents(const View& v, Millis ahead = {});
 
 }  // namespace vigie::views

@@ -27,8 +27,12 @@ HealthFindings findings_in(const Memo& memo, const std::string& centre, const st
   for (const auto& line : support::split(memo.text, "\n")) {
     const std::size_t space = line.find(' ');
     if (space == std::string::npos) continue;
-    const std::string subject(line.substr(space + 1));
+    const std::size_t tab = line.find('\t', space);
+    const std::string subject(line.substr(0, tab).substr(space + 1));
     rows.push_back({std::string(line.substr(0, space)), subject.empty() ? owner : subject, centre});
+    if (tab == std::string::npos) continue;
+    if (const auto until = support::parse_number<std::int64_t>(line.substr(tab + 1)))
+      rows.back().until = UtcTime{*until};
   }
   return rows;
 }
@@ -66,10 +70,11 @@ void add_program_findings(const View& v, SiteId self, HealthFindings& rows) {
 
 }  // namespace
 
-std::string health_text(const HealthFindings& findings) {
+std::string health_text(const HealthFindings& findings, bool with_dates) {
   std::string text;
   for (const replies::HealthFinding& one : findings) {
-    const std::string line = one.kind + ' ' + one.subject + '\n';
+    const std::string date = with_dates && one.until ? '\t' + std::to_string(one.until->value) : "";
+    const std::string line = one.kind + ' ' + one.subject + date + '\n';
     if (text.size() + line.size() <= limits::message_bytes) text += line;
   }
   return text;

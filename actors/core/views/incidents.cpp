@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <set>
 
+#include "actors/core/room/idle.hpp"
 #include "actors/core/room/listing.hpp"
 #include "actors/core/room/rules/refused_orders.hpp"
 #include "actors/core/room/visibility.hpp"
+#include "actors/core/views/bounds.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/feeds_view.hpp"
 #include "actors/core/views/undelivered.hpp"
@@ -198,11 +200,13 @@ replies::Incidents incidents_of(const std::string& hospital, const replies::Inci
 void add_waiting_exams(replies::Incidents& reply, const View& v, EstablishmentId own) {
   const auto is_late = room::late_filter(v.state, v.directory, v.now);
   const room::Listing late = room::list_exams(v.state, [&](const room::ExamBrief& exam) {
-    return (!own || exam.hospital == own) && is_late(exam);
+    return (!own || exam.hospital == own) && is_late(exam) &&
+           !room::idle_since(v.state, exam, v.now);
   });
   reply.complete &= late.exams.size() == late.matching;
   for (const ExamId id : late.exams) add_late_exam(reply, v, *v.state.exams().find(id));
   v.state.briefs().each([&](const room::ExamBrief& exam) {
+    if (room::idle_since(v.state, exam, v.now)) return;
     if (is_acquisition_overdue(exam)) add_missing_images(reply, v, *v.state.exams().find(exam.id));
     if (exam.has_task) add_support_tasks(reply, v, *v.state.exams().find(exam.id));
   });
@@ -218,10 +222,15 @@ replies::Incidents incidents(const View& v) {
     if (exam.is_undelivered) unacknowledged.insert(exam.id);
   });
   std::set<EstablishmentId> listed;
-  for (const Undelivered& one : undelivered(v.state, unacknowledged))
-    add_undelivered(reply, v, one, listed);
+  std::vector<Undelivered> pending = undelivered(v.state, unacknowledged);
+  std::stable_partition(pending.begin(), pending.end(), [&](const Undelivered& one) {
+    return !room::idle_since(v.state, v.directory, *one.exam, v.now);
+  });
+  for (const Undelivered& one : pending) add_undelivered(reply, v, one, listed);
   for (const Memo* memo : v.state.memos_of(MemoKind::refused_order)) add_refused(reply, v, *memo);
   reply.waits = due_waits(v);
+  reply.idle = idle_exams(v);
+  reply.filling = filling_tables(v);
   reply.links = link_incidents(v);
   reply.parked = parked_rows(v);
   reply.kept = unforwarded_rows(v);
@@ -239,6 +248,7 @@ Result<replies::Incidents> incidents(const View& v, const Viewer& viewer,
   if (own) {
     reply = incidents_of(v.establishment(own), reply);
     reply.waits = due_waits(v, own);
+    reply.idle = idle_exams(v, own);
   }
   for (replies::DeliveryIncident& row : reply.deliveries) {
     const std::string code(delivery_code(row.detail));

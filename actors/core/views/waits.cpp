@@ -9,6 +9,7 @@
 #include "actors/core/room/rules/reports.hpp"
 #include "actors/core/views/wait_schedules.hpp"
 #include "messages/types/node/ledger_rows.hpp"
+#include "messages/types/protocol/request_rank.hpp"
 
 namespace vigie::views {
 namespace {
@@ -257,6 +258,12 @@ FedTime newest_cause(const Exam& exam, const Awaited& awaited) {
     case WaitKind::call_technologist:
       return exam.to_hospital.empty() ? awaited.since
                                       : std::max(awaited.since, exam.to_hospital.back().at);
+    case WaitKind::regulator:
+    case WaitKind::protocol:
+    case WaitKind::answer:
+      if (pending_cue(exam) != VitalCue::procedure) return awaited.since;
+      return latest_event(exam, {EventKind::request_amended, EventKind::order_linked},
+                          awaited.since);
     case WaitKind::review_change:
     case WaitKind::ack_change:
       return latest_event(
@@ -286,12 +293,13 @@ const Deferral* deferral_of(const Exam& exam, const Awaited& awaited) {
 }
 
 Wait wait_for(const Exam& exam, const Awaited& awaited, const Rules& rules) {
-  const Urgency urgency = awaited.is_critical ? Urgency::p0 : exam.urgency;
+  const Urgency urgency = awaited.is_critical ? Urgency::p0 : waiting_urgency(exam);
   const schedules::Facts facts{rules, urgency, awaited.since, awaited.deadline,
                                exam.local.room != 0};
   Wait wait = scheduled(awaited, facts);
   // The hospital says that a life is at risk, which only a regulator can confirm.
-  if (awaited.kind == WaitKind::regulator && has(exam.flags, ExamFlag::urgency_lowered))
+  if (awaited.kind == WaitKind::regulator && has(exam.flags, ExamFlag::urgency_lowered) &&
+      urgency != Urgency::p0)
     wait.duty_head_at = wait.due_at;
   // The scan is done, and the call was only about its first protocol.
   if (awaited.kind == WaitKind::call_technologist && stage_of(exam) >= ExamState::ready &&

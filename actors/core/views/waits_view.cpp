@@ -5,6 +5,8 @@
 #include <tuple>
 #include <utility>
 
+#include "actors/core/room/idle.hpp"
+#include "actors/core/room/listing.hpp"
 #include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/reports.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
@@ -19,6 +21,15 @@ namespace vigie::views {
 namespace {
 
 using replies::CallItem, replies::CallSubject, replies::WaitStage;
+
+/// Such an exam pages instead of becoming idle, but retention spares it all the same.
+bool has_overstayed_with_critical_result(const View& v, const room::ExamBrief& brief,
+                                         Millis retention) {
+  if (retention == 0_ms || v.now - brief.received_at <= retention) return false;
+  const Exam& exam = *v.state.exams().find(brief.id);
+  return room::has_unseen_critical(exam) &&
+         room::age_of(v.state, exam.state_since, v.now) > retention;
+}
 
 /// The call-back number reaches the doctor, and the directory's number the imaging department.
 std::string number_to_call(const View& v, const Exam& exam, Role callee) {
@@ -233,7 +244,10 @@ bool concerns(const Wait& wait, WaitStage stage, Role role) {
 void add_follow_up(const View& v, const Exam& exam, Extent extent, replies::ExamRow& row) {
   const bool is_whole = extent == Extent::details;
   bool may_call = room::has_pending_instruction(exam);
-  for (const Wait& wait : waits_of(exam, v.directory.rules)) {
+  if (const FedTime since = room::idle_since(v.state, v.directory, exam, v.now))
+    row.idle_since = v.utc(since);
+  for (Wait& wait : waits_of(exam, v.directory.rules)) {
+    if (row.idle_since) wait.pager_at = {};
     const WaitStage stage = wait.stage(v.now);
     may_call |= stage != WaitStage::not_due;
     if (is_whole || stage != WaitStage::not_due || wait.is_deferred(v.now))
@@ -256,6 +270,7 @@ void add_follow_up(const View& v, const Exam& exam, Extent extent, replies::Exam
 
 std::function<bool(const room::ExamBrief&)> due_filter(const View& v, const Viewer& viewer) {
   return [&v, &viewer, waits = std::vector<Wait>()](const room::ExamBrief& brief) mutable {
+    if (room::idle_since(v.state, brief, v.now)) return false;
     list_waits(v.state, brief, waits);
     const auto is_theirs = [&](const Wait& wait) {
       return concerns(wait, wait.stage(v.now), viewer.acts_as);
@@ -278,10 +293,12 @@ std::vector<replies::WaitGroup> due_waits(const View& v, EstablishmentId hospita
   std::vector<Wait> waits;
   v.state.briefs().each([&](const room::ExamBrief& brief) {
     if (hospital && brief.hospital != hospital) return;
+    if (room::idle_since(v.state, brief, v.now)) return;
     list_waits(v.state, brief, waits);
     for (const Wait& wait : waits) {
       if (v.now < wait.due_at) continue;
-      const std::tuple key(brief.urgency, wait.kind, wait.stage(v.now), wait.problem);
+      const std::tuple key(room::listed_urgency(v.state, brief), wait.kind, wait.stage(v.now),
+                           wait.problem);
       auto group = std::ranges::find(groups, key, &Group::key);
       if (group == groups.end()) group = groups.insert(group, {key, wait, brief.id});
       if (wait.since < group->oldest.since) *group = {key, wait, brief.id, group->count};
@@ -297,6 +314,26 @@ std::vector<replies::WaitGroup> due_waits(const View& v, EstablishmentId hospita
                     exam_number(v.directory, exam)});
   }
   return rows;
+}
+
+replies::IdleExams idle_exams(const View& v, EstablishmentId hospital) {
+  const Millis retention = 24_h * v.directory.rules.keep_closed;
+  replies::IdleExams idle;
+  std::vector<Wait> waits;
+  v.state.briefs().each([&](const room::ExamBrief& brief) {
+    if (hospital && brief.hospital != hospital) return;
+    const FedTime since = room::idle_since(v.state, brief, v.now);
+    if (!since) {
+      idle.beyond_retention += has_overstayed_with_critical_result(v, brief, retention);
+      return;
+    }
+    if (idle.count++ == 0 || v.utc(since) < idle.since) idle.since = v.utc(since);
+    list_waits(v.state, brief, waits);
+    idle.urgent +=
+        std::ranges::any_of(waits, [](const Wait& one) { return one.pager_at != FedTime{}; });
+    idle.beyond_retention += retention > 0_ms && room::age_of(v.state, since, v.now) > retention;
+  });
+  return idle;
 }
 
 }  // namespace vigie::views

@@ -6,6 +6,7 @@
 
 #include "actors/core/views/view.hpp"
 #include "messages/replies/exam_list.hpp"
+#include "messages/replies/problems.hpp"
 #include "messages/types/protocol/access.hpp"
 
 namespace vigie::views {
@@ -20,5 +21,8 @@ std::function<bool(const room::ExamBrief&)> due_filter(const View& v, const View
 
 /// Cost: one pass over the briefs. @param hospital 0: all.
 std::vector<replies::WaitGroup> due_waits(const View& v, EstablishmentId hospital = {});
+
+/// The exams that due_filter() and due_waits() leave out. @param hospital 0: all.
+replies::IdleExams idle_exams(const View& v, EstablishmentId hospital = {});
 
 }  // namespace vigie::views

@@ -1,5 +1,6 @@
 #include "actors/host/base/retention_jobs.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <string>
 #include <vector>
@@ -40,6 +41,7 @@ void note_damage(const storage::ArchiveDamage& damage, ErasureJob& job) {
   job.problem = Error{Errc::corrupt, record_name(damage.index, damage.exam) + ": " + damage.what};
 }
 
+/// Earlier blanks are read too, because the purge must not compact a damaged file.
 Result<void> blank_slice(storage::Journal& journal, ErasureJob& job, std::size_t bytes_max) {
   std::vector<storage::ArchiveRecord> blanks;
   const auto collect = [&](LogIndex index, ExamId exam, std::string_view bytes) {
@@ -48,7 +50,10 @@ Result<void> blank_slice(storage::Journal& journal, ErasureJob& job, std::size_t
     }
     return true;
   };
-  const auto damage = journal.scrub(job.place, bytes_max, collect);
+  // Blanks are tiny, but each costs a lookup, and commits wait behind the whole slice.
+  const bool is_among_blanks = job.place.index <= job.forgotten->through;
+  const std::size_t bytes = is_among_blanks ? 1 + bytes_max / 32 : bytes_max;
+  const auto damage = journal.scrub(job.place, bytes, collect);
   if (!damage) return damage.error();
   const bool is_over =
       job.place.part == storage::ScrubPlace::Part::over || job.place.index > job.forgotten->changed;
@@ -94,8 +99,10 @@ void go_on(const storage::Journal& journal, ExpiryScan& scan, std::size_t bytes_
     if (!trace) {
       scan.problem = Error{Errc::corrupt, record_name(record.index, record.exam) + ": unreadable"};
     }
-    return is_current_expired =
-               trace && trace->ended_at < scan.cutoff && scan.expired.contains(trace->ended_at);
+    is_current_expired =
+        trace && trace->ended_at < scan.cutoff && scan.expired.contains(trace->ended_at);
+    if (is_current_expired) scan.overdue = std::max(scan.overdue, scan.cutoff - trace->ended_at);
+    return is_current_expired;
   });
   if (!read) scan.problem = read.error();
   if (read && is_current_expired) scan.through = current;

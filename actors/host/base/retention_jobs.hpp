@@ -44,6 +44,7 @@ struct ExpiryScan {
   std::uint32_t keep_days = 0;  ///< the period that gave `cutoff`
   LogIndex limit;               ///< the archive is complete up to here
   LogIndex through;             ///< the result so far
+  Millis overdue;               ///< how long ago the oldest of those exams expired
   bool is_over = false;
   std::optional<Error> problem;  ///< an unreadable record ended the scan early
 };

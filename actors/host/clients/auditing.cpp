@@ -158,7 +158,9 @@ Auditing::Subject Auditing::subject_of(const Command& command) const {
   const room::State& state = room_.state();
   const Exam* exam = facts.exam || !facts.order ? state.exams().find(state.resolve(facts.exam))
                                                 : room::find_exam(state, {{}, *facts.order});
-  if (exam) subject = {facts.exam ? facts.exam : exam->id, exam->request.establishment};
+  if (exam)
+    subject = {facts.exam ? facts.exam : exam->id, exam->request.establishment,
+               exam->request.key.number};
   return subject;
 }
 
@@ -190,8 +192,9 @@ void Auditing::applied(const Proposal& proposal, const Answer& answer, Subject s
   const CommandFacts facts = audit_facts(command);
   const Exam* entered = subject.hospital ? nullptr : room_.state().exams().find(answer.exam);
   if (entered) subject.hospital = entered->request.establishment;
-  const AuditedExam single{subject.exam, subject.hospital,
-                           facts.order ? std::string_view(facts.order->number) : ""};
+  const AuditedExam single{
+      subject.exam, subject.hospital,
+      facts.order && !facts.order->number.empty() ? facts.order->number : subject.order};
   const std::string* reason = auditors_reason(command);
   const std::vector<AuditedExam> listed = listed_exams(command, answer);
   std::string detail = command_detail(command, answer);

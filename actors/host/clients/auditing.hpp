@@ -22,6 +22,7 @@ class Auditing : Part {
   struct Subject {
     ExamId exam;
     EstablishmentId hospital;
+    std::string order = {};
     std::shared_ptr<const Directory> directory = {};  ///< if the command can change rights
     std::vector<Subject> steps = {};                  ///< of a Batch
   };

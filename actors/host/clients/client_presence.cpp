@@ -122,7 +122,7 @@ CentreNews ClientPresence::news() const {
   return {!is_cut_off_, is_cut_off_ ? since : UtcTime{}, local};
 }
 
-/// Who has nothing under way would learn of it by silence only.
+/// An idle client would otherwise notice only by a timeout.
 void ClientPresence::announce_shutdown() {
   for (const auto& [connection, bytes] : welcomed_) {
     const Key* key = directory().key_with(bytes);

@@ -1,6 +1,5 @@
-// Whose connections end at this node: who was greeted, through which connection a session is heard,
-// what clients are told when this centre is out of service, and what the room is told when a
-// reader's connection is lost.
+// This node's client connections: their handshakes, and which one carries each session. It notifies
+// clients when the centre is out of service, and the room when a reader's connection is lost.
 #pragma once
 
 #include <map>
@@ -18,12 +17,12 @@ class ClientPresence : Part {
  public:
   ClientPresence(Shell& shell, Local local) : Part(shell), local_(std::move(local)) {}
 
-  /// Answers it. After one that was not good only another Hello is looked at.
+  /// Answers a Hello. After a refused one, only another Hello is accepted.
   void greet(Connection connection, const PublicKey& key, const Hello& hello, NodeMode mode);
   bool is_greeted(Connection connection) const { return !refused_.contains(connection); }
   void announce_shutdown();
-  /// The directory or the time has changed: who came with a key that is over hears of it now, and
-  /// the others which keys centres have.
+  /// After a change of the directory or the time: notifies the clients whose key has ended, and
+  /// sends the centres' keys to the others.
   void turn_keys(NodeMode mode);
 
   /// Notifies the clients when the centre goes out of service or comes back.
@@ -37,12 +36,12 @@ class ClientPresence : Part {
 
   /// A session renews its lease through `connection`.
   void on_renewal(Now now, const Renew& renewal, Connection connection);
-  /// It was opened by what came over that connection, which may be gone since.
+  /// The session was attached over that connection, which may have closed since.
   void attached(SessionId session, Incarnation incarnation, Connection connection, bool is_gone);
   /// 0: none is known.
   Connection connection_of(SessionId session) const;
   void lose(Connection connection);
-  /// Readers who did not come back in time: the room is told.
+  /// Reports to the room the readers who have not reconnected in time.
   void report_lost_readers(Now now);
   /// Of report_lost_readers(), if there is something to do.
   std::optional<BootTime> next_deadline(Now now) const;
@@ -55,20 +54,20 @@ class ClientPresence : Part {
 
   /// A reader whose connection here is lost.
   struct Lost {
-    Incarnation incarnation;  ///< whose connection it was
+    Incarnation incarnation;  ///< that had the connection
     BootTime due;             ///< when the room is told; 0: from now on
   };
 
   Local local_;
-  std::set<Connection> refused_;  ///< whose Hello was not good: nothing is served
+  std::set<Connection> refused_;  ///< their Hello was refused
   std::map<Connection, PublicKey> welcomed_;
-  std::vector<CentreKeys> centres_;  ///< as clients were told
+  std::vector<CentreKeys> centres_;  ///< as last sent to the clients
   std::map<SessionId, Connection> sessions_;
   std::map<SessionId, Lost> lost_;
   std::map<SessionId, Lost> expected_;      ///< lost if no renewal comes by `due`
   std::optional<BootTime> first_expected_;  ///< none of those is due earlier
-  bool is_cut_off_ = false;                 ///< as its clients were told
-  UtcTime shown_since_;  ///< while it is cut off, what this node shows is as of then
+  bool is_cut_off_ = false;                 ///< as last sent to the clients
+  UtcTime shown_since_;                     ///< during a cut, the time of this node's data
 };
 
 }  // namespace vigie::actors

@@ -94,7 +94,7 @@ void EventBatches::publish(LogIndex from, room::Effects& effects) {
   ports_.publish(std::move(batch));
 }
 
-/// For the desks: what each of them shows of it is theirs to say.
+/// For the subscriptions, each of which filters it.
 std::vector<Event> EventBatches::view() const {
   std::vector<Event> view;
   view.reserve(room_.state().exams().size() + room_.state().sessions().size());

@@ -1,4 +1,4 @@
-// What the desks and the deliveries of this node are told of what was applied.
+// Builds the event batches for this node's subscriptions and deliveries.
 #pragma once
 
 #include <memory>
@@ -15,7 +15,7 @@ class EventBatches : Part {
 
   /// What the entries after `from` did.
   void publish(LogIndex from, room::Effects& effects);
-  /// All that a desk must know to begin anew, as of now.
+  /// The current state, for a subscription that resynchronises.
   AppliedBatchPtr fresh() const;
 
  private:

@@ -8,8 +8,7 @@ namespace {
 /// A frame to the leader may be lost.
 constexpr Millis read_index_timeout{1000};
 
-/// Nobody was ever acknowledged what is beyond `last`: such a cursor is of another federation's
-/// log.
+/// No index beyond `last` was ever acknowledged, so such a cursor is from another federation's log.
 void reset_foreign_cursor(LogIndex last, Subscribe& wish) {
   if (wish.from > last) wish.from = {};
 }
@@ -68,7 +67,7 @@ void Reads::applied(Now now) {
 }
 
 void Reads::read_fresh(Now now, Wish wish) {
-  // Who leads may be of a release that does not know the question.
+  // A leader of an older release may not know ReadIndex.
   if (room_.level() < Level{3}) return propose_barrier(now, std::move(wish));
   const auto get_wish = [](const auto& read) -> const Wish& { return read.second.wish; };
   if (has_no_place(fresh_, wish.connection, get_wish)) return refuse_as_busy(now, wish);
@@ -142,7 +141,7 @@ void Reads::send_read_index(Now now, const replica::ReadState& state) {
 void Reads::serve(Now now, const replica::ReadState& state) {
   const auto at = fresh_.find(state.context);
   if (at == fresh_.end()) return;
-  if (!state.index) return;  // it leads no more: somebody is asked again, not at once
+  if (!state.index) return;  // it has stopped leading; retry later
   Wish wish = std::move(at->second.wish);
   fresh_.erase(at);
   if (const auto barrier = barriers_.find(state.context); barrier != barriers_.end()) {
@@ -151,14 +150,14 @@ void Reads::serve(Now now, const replica::ReadState& state) {
   }
   if (auto* query = std::get_if<Query>(&wish.what)) {
     query->linearizable = false;
-    query->seen = state.index;  // what is beyond it is of another federation's log
+    query->seen = state.index;  // a higher index is from another federation
   } else {
     reset_foreign_cursor(state.index, std::get<Subscribe>(wish.what));
   }
   serve_(now, std::move(wish));
 }
 
-/// Once it is applied here, so is all that anybody was acknowledged before.
+/// Once this entry is applied here, so is every write that was acknowledged before it.
 void Reads::propose_barrier(Now now, Wish wish) {
   Proposal proposal;
   proposal.key = shell_.own_key;
@@ -200,7 +199,7 @@ void Reads::expire(Now now) {
     } else if (const Query* query = std::get_if<Query>(&d.wish.what)) {
       outbox_.to_client(d.wish.connection,
                         QueryReply{query->query, Errc::timeout, room_.applied(), true, {}});
-    } else {  // are we behind, or is there no such index?
+    } else {  // either this node is behind, or the index does not exist
       read_fresh(now, std::move(d.wish));
     }
   }

@@ -1,7 +1,6 @@
-// Queries and subscriptions that wait: until this node has applied what their client has seen, or
-// until it is known how far the log is. What must see all that anybody was acknowledged before it
-// asks the leader, and is served once this node has applied that much. Nothing is written for it
-// (Raft: ReadIndex).
+// Delays queries and subscriptions until this node has applied the index that their client has
+// seen. A linearizable read first asks the leader for its commit index, and writes no entry (Raft's
+// ReadIndex).
 #pragma once
 
 #include <cstdint>
@@ -17,7 +16,7 @@
 
 namespace vigie::actors {
 
-/// A query or a subscription, and whose it is.
+/// A query or a subscription, with its sender.
 struct Wish {
   Connection connection = 0;
   PublicKey key{};
@@ -26,7 +25,7 @@ struct Wish {
 
 class Reads : Part {
  public:
-  /// Answers it, by what this node has applied.
+  /// Answers it from the applied state.
   using Serve = std::function<void(Now now, Wish wish)>;
   /// The end of a read barrier: Errc::ok, or timeout, no_leader, busy or stopping as for a
   /// proposal.
@@ -42,10 +41,10 @@ class Reads : Part {
   void read_fresh(Now now, Wish wish);
   /// The same for a part of this node. `passed` is called once.
   void await_commit(Now now, Passed passed);
-  /// Through the log, which is how an older release knows it.
+  /// By a log entry, for a leader of an older release.
   void passed(const Pending& barrier, const Answer& answer);
 
-  /// Each round: who leads is asked how far the log is.
+  /// After each batch of inputs: asks the leader for its commit index.
   void ask_leader(Now now);
   /// As leader, for `asker`.
   void ask_replica(Now now, SiteId asker, std::uint64_t number);
@@ -86,7 +85,7 @@ class Reads : Part {
   Serve serve_;
   std::vector<Deferred> deferred_;
   std::map<std::uint64_t, Fresh> fresh_;                                  ///< by number
-  std::map<std::uint64_t, std::pair<SiteId, std::uint64_t>> asked_here_;  ///< who leads: by whom
+  std::map<std::uint64_t, std::pair<SiteId, std::uint64_t>> asked_here_;  ///< on the leader
   std::map<std::uint64_t, Barrier> barriers_;                             ///< by number
   std::uint64_t last_number_, last_asked_here_ = 0;
 };

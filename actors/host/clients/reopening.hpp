@@ -1,5 +1,5 @@
-// A closed exam that is to be opened once more (T29) is in no room, only in the archives: the node
-// whose client asks adds the record to the command, from its own disk.
+// A closed exam is only in the archives. To reopen it (T29), the entry node adds the record from
+// its own disk to the command.
 #pragma once
 
 #include <map>
@@ -16,10 +16,10 @@ class Reopening : Part {
   Reopening(Shell& shell, Archives& archives, Proposals& proposals)
       : Part(shell), archives_(archives), proposals_(proposals) {}
 
-  /// @return true: the command waits for the disk. False: there is nothing to bring, or nobody who
-  /// might ask for it: the room says so.
+  /// @return true: the command waits for the disk. false: it needs no record, or the room will
+  /// refuse it.
   bool brings_record(Proposal& proposal, Pending& pending);
-  /// One that cannot be had is asked for all the same: the room says so to whoever asks.
+  /// Without a record the command is still proposed, and the room refuses it with the reason.
   void read(Now now, const codec::ArchiveChunk& chunk);
 
  private:

@@ -10,7 +10,7 @@
 namespace vigie::actors {
 namespace {
 
-/// An entry takes less, where there is a majority.
+/// With a quorum, a commit takes less.
 constexpr Millis forward_timeout{1000};
 
 }  // namespace
@@ -78,8 +78,8 @@ bool StoreAndForward::is_forwarding_signature_of(PersonId reader) const {
          });
 }
 
-/// Who comes back over another connection may not have heard it. Over the same one it is said once:
-/// who asks again hears why nothing is decided, and looks for a centre where it is.
+/// A client that reconnects may have missed the notice. One connection gets it once: a retry then
+/// gets the cause of the outage, so that the client tries another centre.
 bool StoreAndForward::is_notified(const Pending& pending) const {
   const auto notified = notified_.find(pending.report);
   return notified != notified_.end() && notified->second == pending.connection;
@@ -95,7 +95,7 @@ std::optional<FileReport> StoreAndForward::report_in(Now now, const Pending& pen
   if (session && session->key == proposal->key) {
     if (session->role == Role::reader) unforwarded.author = session->person;
   } else if (key && key->is_good(shell_.keys_at) &&
-             !key->concentrator) {  // else it speaks for many
+             !key->concentrator) {  // a concentrator carries many people
     const Person* person = directory().person(key->person);
     if (person && person->roles.contains(Role::reader)) unforwarded.author = person->id;
   }
@@ -106,7 +106,7 @@ std::optional<FileReport> StoreAndForward::report_in(Now now, const Pending& pen
   } else if (auto* preliminary = std::get_if<Preliminary>(&proposal->command)) {
     unforwarded.report = std::move(*preliminary);
   } else if (auto* revised = std::get_if<ReviseReport>(&proposal->command)) {
-    // A duty head may withdraw a report, too: without their session nobody knows as whom they did.
+    // A duty head can also withdraw a report, and only the session shows the role.
     if (!session && revised->kind == ReportKind::withdrawal) return std::nullopt;
     unforwarded.report = std::move(*revised);
   } else {
@@ -198,7 +198,7 @@ void StoreAndForward::file(Now now) {
     }
     local_(now, std::move(dated), [this, id, report](const Answer& answer) {
       forwarding_.erase(id);
-      if (answer.code == Errc::ok) forget(report);  // else it is asked again within a second
+      if (answer.code == Errc::ok) forget(report);  // otherwise it is retried within a second
     });
   }
 }

@@ -1,7 +1,6 @@
-// A signed report is kept first: what nobody applies within a second goes to this node's disk, its
-// author is told so, and it is filed in their name as soon as somebody leads and this node applies
-// what is decided. The reader's program goes on asking meanwhile; whichever comes first counts, the
-// other finds its report id there.
+// A signed report that does not commit within a second is stored on this node's disk, and its
+// author is notified. The node forwards it in the author's name once it is in service again. The
+// client keeps retrying meanwhile; the report's id makes the later of the two a duplicate.
 #pragma once
 
 #include <cstdint>
@@ -18,26 +17,25 @@
 
 namespace vigie::actors {
 
-/// Together, as one value of the journal: it is written anew for each that comes or goes.
+/// All are one value of the journal, which is rewritten at each change.
 inline constexpr std::size_t stored_reports_bytes_max = 4 * 1024 * 1024;
 
-/// What this centre's readers wrote while nobody led, as the node's disk has it: one value of the
-/// journal, read at the start. In the order in which it was written. Values only; Host writes and
-/// files.
+/// The reports stored during an outage, in the order of writing. They are one value of the journal,
+/// read at the start. This class does no I/O.
 class StoredReports {
  public:
-  /// @param value As text() gave it. What cannot be read stays in it, and is told in the log.
+  /// @param value From text(). An unreadable part is kept and logged.
   explicit StoredReports(std::string_view value);
 
   std::string text() const;
   /// The same text for the same exam; its author may have sent it again.
   bool has(const FileReport& report) const;
-  /// False: there is no room for it.
+  /// @return false: the store is full.
   bool keep(FileReport report);
   void forget(const FileReport& report);
   const std::vector<FileReport>& all() const { return all_; }
-  /// What is signed first, as it was written; of preliminary texts the last one first, so that none
-  /// is taken for news after what replaced it.
+  /// Signed reports first, in order. Preliminary ones follow newest first, so that a replaced text
+  /// never arrives as the newest.
   std::vector<FileReport> in_forwarding_order() const;
 
  private:
@@ -56,20 +54,20 @@ class StoreAndForward : Part {
         local_(std::move(local)),
         stored_(settings_.kept_mark) {}
 
-  /// Before that level nobody can file what was kept.
+  /// Below that level the room cannot accept a forwarded report.
   bool may_keep() const { return room_.level() >= Level{3}; }
-  /// What a loss of power cannot take any more, and is not in the room yet.
+  /// The reports that are synced, and not yet in the room.
   std::vector<FileReport> reports() const;
   /// Whether a final report of this reader is stored here, and can go to a leader now.
   bool is_forwarding_signature_of(PersonId reader) const;
 
-  /// Once a second. @param is_idle Nothing is decided here, and will not be in a moment.
+  /// Once a second. @param is_idle Nothing commits here, or is about to.
   void keep(Now now, bool is_idle);
-  /// What was kept up to the write of that number is on the disk.
+  /// The writes up to that number are synced.
   void written(std::uint64_t number);
-  /// Once a second: into the room.
+  /// Once a second: proposes the stored reports.
   void file(Now now);
-  /// Its author has handed it in through another centre: filed long afterwards, it would be news.
+  /// Its author has sent it through another centre. Forwarded much later, it would count as new.
   void forget_if_there(const Command& command, const Answer& answer);
 
  private:
@@ -82,11 +80,11 @@ class StoreAndForward : Part {
   Proposals& proposals_;
   Local local_;
   StoredReports stored_;
-  std::uint64_t last_write_ = 1, synced_ = 1;  ///< writes of them: the last, the last that is done
-  std::set<ReportId> unwritten_;               ///< of these, what is not on the disk yet
-  std::map<ReportId, Connection> notified_;    ///< and over which connection that was said last
+  std::uint64_t last_write_ = 1, synced_ = 1;  ///< numbers of writes
+  std::set<ReportId> unwritten_;               ///< not yet synced
+  std::map<ReportId, Connection> notified_;    ///< the connection that was last notified
   std::map<ReportId, BootTime> guessed_;       ///< when those were stored whose time is a guess
-  std::set<ReportId> forwarding_;              ///< of these, what is on the way to the room
+  std::set<ReportId> forwarding_;              ///< proposed, and not yet answered
 };
 
 }  // namespace vigie::actors

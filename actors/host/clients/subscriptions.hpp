@@ -1,4 +1,4 @@
-// Who subscribed to what at this node, with what they might see then.
+// This node's subscriptions, each with the access that it was granted.
 #pragma once
 
 #include <cstdint>
@@ -22,10 +22,9 @@ class Subscriptions : Part {
   /// Serves those that have waited.
   void work(Now now);
   std::optional<BootTime> next_due() const { return waiting_.next_due(); }
-  /// Whoever has it now sits elsewhere, or at `but`.
+  /// The session has moved to another node, or to the connection `but`.
   void end_of(SessionId session, Connection but);
-  /// Ends the subscriptions of those whom the directory lets see less, or others, than before, and
-  /// of those whose key has ended.
+  /// Ends the subscriptions whose access the directory has changed, or whose key has ended.
   void end_blind();
   /// The same for regulators only, whose qualification may have begun or ended. Once a second.
   void check_qualifications();

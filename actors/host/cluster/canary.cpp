@@ -11,7 +11,7 @@ namespace vigie::actors {
 namespace {
 
 constexpr Millis between = 300_s;
-/// After a start, so that a node which joins or elects is not called broken.
+/// The delay after a start, so that an election or a catch-up does not count as a failure.
 constexpr Millis settling = 30_s;
 
 double seconds_since(std::chrono::steady_clock::time_point then) {
@@ -20,7 +20,7 @@ double seconds_since(std::chrono::steady_clock::time_point then) {
 
 }  // namespace
 
-/// One whose first door this centre is; else any: what counts is the way, not who is named.
+/// A hospital that this centre serves first, or else any: the test is of the path.
 const Establishment* Canary::hospital() const {
   const auto& all = directory().establishments;
   const auto is_ours = [&](const Establishment& e) {

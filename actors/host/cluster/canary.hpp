@@ -1,7 +1,6 @@
-// An order of this centre's own every five minutes, so that somebody notices before a hospital does
-// that orders do not come through: by the door, the majority's disks and the room, as any other.
-// The room opens and closes it in one entry: nobody is shown it, and it is kept and counted nowhere
-// but here.
+// Each centre submits a synthetic exam every five minutes, so that monitoring notices a failure
+// before a hospital does. It passes the entry node, a quorum's disks and the room like any order.
+// The room opens and closes it in one entry, so no screen shows it and no archive has it.
 #pragma once
 
 #include "actors/host/base/shell.hpp"

@@ -1,9 +1,12 @@
 #include "actors/host/cluster/health_reports.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 #include "actors/core/room/rules/levels.hpp"
 #include "actors/core/views/health.hpp"
+#include "messages/workflow/expiries.hpp"
+#include "messages/workflow/problems.hpp"
 
 namespace vigie::actors {
 
@@ -24,19 +27,37 @@ HealthReports::Findings HealthReports::own_findings() const {
          here);
   add_if(disk.archive_damaged.last() > 0, "records_damaged", here);
   add_if(shell_.is_snapshot_unreadable, "snapshot_unreadable", here);
-  add_if(disk.free_bytes.last() < 0.15 * disk.size_bytes.last(), "disk_filling", here);
+  // Folders that share a disk give one problem. They are not measured at the same instant.
+  double reported_free = 0, reported_size = 0;
+  const auto check_space = [&](const char* kind, double free, double size) {
+    const bool is_same_disk = size == reported_size && std::abs(free - reported_free) < size / 1000;
+    if (is_same_disk || !presentation::is_disk_filling(std::llround(free), std::llround(size)))
+      return;
+    found.push_back({kind, here, here});
+    reported_free = free;
+    reported_size = size;
+  };
+  check_space("disk_filling", disk.free_bytes.last(), disk.size_bytes.last());
+  check_space("audit_disk_filling", disk.audit_free_bytes.last(), disk.audit_size_bytes.last());
+  check_space("backup_disk_filling", disk.backup_free_bytes.last(), disk.backup_size_bytes.last());
   add_if(shell_.local_room.unavailable == local_journal_unusable, "local_room_unusable", here);
   for (const auto& peer : refused_peers_) found.push_back({"peer_refused", peer.first, here});
   const telemetry::DoorMetrics& feeds = metrics_.door;
-  const double soon = static_cast<double>((shell_.keys_at + 24_h * 14).value) / 1000;
+  const auto faults = std::ssize(found);
   for (std::size_t i = 0; i < feeds.client_ca_ends.size(); ++i) {
-    const auto ends = [&](const auto& row) {
-      return row.at(i).last() > 0 && row.at(i).last() < soon;
-    };
-    add_if(
-        ends(feeds.client_ca_ends) || ends(feeds.server_cert_ends) || ends(feeds.client_cert_ends),
-        "certificate_ending", feeds.client_ca_ends.value(i));
+    UtcTime first;
+    for (const auto* row :
+         {&feeds.client_ca_ends, &feeds.server_cert_ends, &feeds.client_cert_ends}) {
+      const UtcTime end{static_cast<std::int64_t>(row->at(i).last()) * 1000};
+      if (end.value > 0 && (!first || end < first)) first = end;
+    }
+    if (!first) continue;
+    const bool is_near = first < shell_.keys_at + presentation::certificate_notice;
+    found.push_back({is_near ? "certificate_ending" : "certificate_valid",
+                     feeds.client_ca_ends.value(i), here, first});
   }
+  // A memo has room for about twenty.
+  std::ranges::stable_sort(found.begin() + faults, found.end(), {}, &replies::HealthFinding::until);
   return found;
 }
 
@@ -76,7 +97,10 @@ void HealthReports::store(Now now, const MemoKey& key, const Findings& findings)
   const bool is_shared = !settings_.local_room && is_in_service_;
   if (!is_shared || !room::levels::keeps_health_reports(room_.level())) return;
   const Memo* stored = room_.state().memos().find(key);
-  const std::string text = views::health_text(findings);
+  const bool has_dates = room::levels::dates_findings(room_.level());
+  Findings shared = findings;  // to an older node, every finding is a problem
+  if (!has_dates) std::erase_if(shared, presentation::is_valid_certificate);
+  const std::string text = views::health_text(shared, has_dates);
   if (text == (stored ? stored->text : "") || now.boot < next_proposal_[key]) return;
   next_proposal_[key] = now.boot + 2_s;
   propose_(now, Remember{key, {}, text}, [](const Answer&) {});

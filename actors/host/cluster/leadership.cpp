@@ -11,12 +11,12 @@
 namespace vigie::actors {
 namespace {
 
-/// A deadline waits so long for somebody's entry, which fires it for nothing, before the leader
-/// proposes a Tick of its own.
+/// Any entry fires the deadlines that are due. The leader waits this long for one before it
+/// proposes a Tick.
 constexpr Millis tick_delay{10};
 
-/// Calendars reach 400 days from when they were expanded: they are extended some four times a year,
-/// and there is most of a year to notice when they are not.
+/// Calendars cover 400 days from their expansion. They are extended about four times a year, which
+/// leaves most of a year to notice a failure.
 constexpr Millis calendars_extended_before = 24_h * 300;
 
 }  // namespace
@@ -82,7 +82,7 @@ BootTime Leadership::next_tick(Now now) const {
 }
 
 void Leadership::housekeep(Now now) {
-  tick_proposed_ = false;  // should one have been lost with a leadership
+  tick_proposed_ = false;  // a change of leader may have lost it
   if (!shell_.leads) return;
   watch_sites(now);
   extend_calendars(now);
@@ -90,9 +90,8 @@ void Leadership::housekeep(Now now) {
   if (room_.directory().version == 1) found_rest(now);
 }
 
-/// A federation begins, with the directory of a file, once nobody who is to vote is missing. Two
-/// who lost their folders are none beside a third who kept his: he does not listen to them (design
-/// D16).
+/// Founds the federation from the directory file once every voter is present. Two nodes that lost
+/// their data thus cannot found a second federation beside a third that kept it (D16).
 void Leadership::found(Now now) {
   if (room_.directory().version > 0 || settings_.founding.keys.empty()) return;
   if (proposals_.is_founding()) return;
@@ -125,12 +124,12 @@ void Leadership::found(Now now) {
   proposals_.propose_own(now, ApplyDirectory{std::move(founding), false, secret});
 }
 
-/// Unless its directory needs level 9, a federation begins at level 1, which takes the file without
-/// keys' dates and hospitals' viewers. They follow once they count, unless somebody has changed
-/// anything meanwhile.
+/// Unless its directory needs level 9, a federation starts at level 1, which ignores keys' dates
+/// and hospitals' viewers. They are applied once the level permits, unless the directory has
+/// changed since.
 void Leadership::found_rest(Now now) {
   if (!room::levels::keeps_dates_and_viewers(room_.level()) || now.boot < found_at_) return;
-  found_at_ = now.boot + 1_min;  // whatever comes of it, this need not be looked at often
+  found_at_ = now.boot + 1_min;  // whatever the outcome
   Directory whole = settings_.founding, begun = whole;
   if (!drop_dates_and_viewers(begun)) return;
   begun.version = 1;
@@ -159,7 +158,7 @@ void Leadership::clock_corrected(Now now) {
   if (shell_.leads) extend_calendars(now);
 }
 
-/// Long before they end they are made to know another year.
+/// Extends the calendars long before they end.
 void Leadership::extend_calendars(Now now) {
   const auto horizon = room_.directory().horizon();
   const UtcTime utc = room_.state().utc();

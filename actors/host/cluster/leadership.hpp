@@ -1,5 +1,5 @@
-// What only a leader does: it begins the federation, fires deadlines, tells the room which centres
-// are lost, raises the level, and makes calendars longer.
+// The leader's duties: it founds the federation, fires deadlines, records lost centres in the room,
+// raises the level, and extends the calendars.
 #pragma once
 
 #include <map>
@@ -22,23 +22,23 @@ class Leadership : Part {
              Proposals& proposals, Leases& leases, MembershipChanges& orders,
              Timekeeping& timekeeping);
 
-  /// Begins or ends it, as the replica says, and does what is due.
+  /// Follows the replica's role, and does what is due.
   void work(Now now);
   /// Once a second.
   void housekeep(Now now);
-  /// When the next deadline of the room is to be fired; 0: there is none, or a Tick is under way.
+  /// The room's next deadline; 0: there is none, or a Tick is pending.
   BootTime next_tick(Now now) const;
   /// A Tick was applied.
   void ticked() { tick_proposed_ = false; }
-  /// Nobody is to lose an offer that he could not accept (design D8).
+  /// A reader must not lose an offer while it could not be accepted (D8).
   void restart_offers(Now now);
-  /// Once every member, learners too, can apply more: who could not would have to leave.
+  /// Waits until every member, learners too, supports the level: any other would have to stop.
   void raise_level(Now now);
   /// Logs the founding voters that are missing, when they change and once a minute.
   void log_missing_founders(Now now);
   /// The calendars may not cover the corrected date.
   void clock_corrected(Now now);
-  /// Calendars know a year and a little more.
+  /// Calendars cover a little more than a year.
   Result<void> expand(Directory& directory, UtcTime utc) const;
 
  private:
@@ -57,7 +57,7 @@ class Leadership : Part {
   Leases& leases_;
   MembershipChanges& orders_;
   Timekeeping& timekeeping_;
-  BootTime found_at_, extend_calendars_at_;  ///< not again before
+  BootTime found_at_, extend_calendars_at_;  ///< the earliest next attempts
   bool tick_proposed_ = false;
   Level level_proposed_;
   std::vector<SiteId> awaited_;  ///< founding voters, as last logged

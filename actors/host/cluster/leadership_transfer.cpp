@@ -17,8 +17,8 @@ bool LeadershipTransfer::is_listed(SiteId site) const {
   return listed && listed->voter;
 }
 
-/// A member that is silent may not know this one, which came while it was away: it does not listen
-/// to it, and so never learns of it while it leads. Who stands in the site files is known to all.
+/// An absent member may not know a centre that joined meanwhile. It ignores that centre, and so
+/// cannot learn of it while that centre leads. Every member knows the centres of the site files.
 bool LeadershipTransfer::may_be_unknown(SiteId site) const {
   return is_any_peer_silent_ && !is_listed(site);
 }
@@ -27,7 +27,7 @@ bool LeadershipTransfer::is_fit() const {
   return !halting_.is_halted() && !is_disk_slow_ && !may_be_unknown(settings_.self);
 }
 
-/// As far as this node has heard.
+/// By the last status received.
 bool LeadershipTransfer::is_fit(SiteId site) const {
   if (may_be_unknown(site)) return false;
   const auto peer = peers_.all().find(site);
@@ -66,7 +66,7 @@ bool LeadershipTransfer::hand_over(Now now, bool even_to_unfit) {
   return true;
 }
 
-/// To the next in turn after whom it was offered to last.
+/// Tries the voters in turn, starting after the last one tried.
 bool LeadershipTransfer::offer(Now now, bool to_fit) {
   std::vector<SiteId> voters;
   for (const replica::Progress& peer : replica_.peers()) {

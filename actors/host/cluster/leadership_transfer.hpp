@@ -1,6 +1,6 @@
-// Who should lead, and who should not though it could be elected: who applies nothing more (F33),
-// whose disk is slow (faults F6), or whom a member that was away may not know. Such a leader hands
-// over as soon as there is a better one; if leadership comes back, after a pause and to the next.
+// Transfers leadership away from a node that can be elected but should not lead: it has halted
+// (F33), its disk is slow (F6), or an absent member may not know it. The transfer starts as soon as
+// a better voter exists. If leadership returns, the node waits and then tries the next voter.
 #pragma once
 
 #include "actors/host/base/halting.hpp"
@@ -14,12 +14,13 @@ class LeadershipTransfer : Part {
   LeadershipTransfer(Shell& shell, const Peers& peers, const Halting& halting)
       : Part(shell), peers_(peers), halting_(halting) {}
 
-  /// As a voter, in the site files: all know it.
+  /// The site files list it as a voter, so every member knows it.
   bool is_listed(SiteId site) const;
   /// Once a second.
   void yield(Now now);
-  /// Begins to hand over, if there is a voter that is up and has the log. It may not reach the
-  /// others and lose the election: nobody leads then for a moment, so that each time waits longer.
+  /// Starts a transfer to a voter that is up and has the whole log. That voter may lose the
+  /// election, which leaves the federation without a leader for a moment, so each attempt waits
+  /// longer.
   bool hand_over(Now now, bool even_to_unfit);
 
   bool is_disk_slow() const { return is_disk_slow_; }
@@ -33,9 +34,9 @@ class LeadershipTransfer : Part {
   const Peers& peers_;
   const Halting& halting_;
   bool is_disk_slow_ = false, is_any_peer_silent_ = false;
-  SiteId heir_;       ///< whom leadership was offered to last
-  BootTime next_at_;  ///< not again before
-  Millis pause_{};    ///< after the last one
+  SiteId heir_;       ///< the last voter tried
+  BootTime next_at_;  ///< the earliest next attempt
+  Millis pause_{};    ///< after the last attempt
 };
 
 }  // namespace vigie::actors

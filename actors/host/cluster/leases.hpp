@@ -1,6 +1,6 @@
-// The leases of sessions (design D8): a leader grants them, confirms each renewal by a majority,
-// and ends who was silent for too long; every other node passes renewals on, and notes what may
-// have been promised.
+// Session leases (D8). The leader grants them, confirms each renewal with a quorum, and proposes
+// the expiry of a session that has not renewed. A follower forwards renewals. It also records the
+// longest lease that the leader may have granted, and honours it if it is elected.
 #pragma once
 
 #include <deque>
@@ -16,18 +16,19 @@ class Leases : Part {
  public:
   Leases(Shell& shell, Proposals& proposals);
 
-  /// @param connection Ours, or 0: it came from renewal.site.
+  /// @param connection The client's; 0: renewal.site has forwarded the renewal.
   void renew(Now now, const codec::Renewal& renewal, Connection connection);
 
-  /// What the leader of the time may have acknowledged by the state before these entries; and, on a
-  /// leader, who has a session now.
+  /// When an entry shortens a lease, the longer one may already be granted, so it is recorded. A
+  /// leader also starts and stops timing the sessions that these entries attach and end.
   void applied(Now now, const room::Effects& effects);
-  /// A photograph does not tell what its sessions held before it was taken.
+  /// After a snapshot the earlier leases are unknown, so every session is assumed to have the
+  /// longest.
   void note_unknown(Now now);
 
   void begin_leadership(Now now);
   void end_leadership();
-  /// By a leader: what a majority has confirmed, and whose time is over.
+  /// On the leader: answers the renewals that a quorum has confirmed, and proposes the expiries.
   void work(Now now);
   void stalled(Now now, Millis late) { table_.stalled(now.boot, late); }
   /// Once a second.
@@ -38,9 +39,9 @@ class Leases : Part {
   struct WaitingRenewal {
     std::uint64_t round = 0;
     codec::Renewal renewal;
-    Connection connection = 0;  ///< ours, or 0: goes to renewal.site
-    Millis grant;               ///< as counted when it came: what the leader holds to
-    LogIndex commit_bound;      ///< when it came
+    Connection connection = 0;  ///< 0: the answer goes to renewal.site
+    Millis grant;               ///< at its arrival; the leader honours this length
+    LogIndex commit_bound;      ///< at its arrival
   };
   Millis safe_grant(const WaitingRenewal& waiting) const;
   Millis lease_of(SessionId session) const;

@@ -1,7 +1,6 @@
-// Members follow the directory: an administrator orders a site to come, to vote or to go
-// (ChangeSite), apply() writes that down, and whoever leads proposes the configuration entries that
-// are still missing, one at a time (design D2, D14). An order is never lost with a leader, and to
-// give it twice is harmless.
+// Raft's membership follows the directory. An administrator adds, promotes or removes a site
+// (ChangeSite), apply() records it, and the leader proposes the missing configuration entries one
+// at a time (D2, D14). A change therefore survives a change of leader, and can be repeated safely.
 #pragma once
 
 #include <optional>
@@ -23,10 +22,10 @@ class MembershipChanges : Part {
   /// By a leader.
   void order(Now now);
   void end_leadership() { waits_.clear(); }
-  /// On a leader: changes that are ordered and would leave no majority that is up, in words; they
-  /// are made once that is over. Empty: none.
+  /// On the leader: a description of the changes that wait because they would leave no live quorum.
+  /// Empty: none.
   const std::string& waits() const { return waits_; }
-  /// Who is to vote and has not this leader's log.
+  /// The intended voters that lack this leader's log.
   std::vector<SiteId> missing_voters() const;
 
  private:

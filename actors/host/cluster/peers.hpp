@@ -1,6 +1,6 @@
-// Which peers there are, and which are listened to: one site, one instance, growing boots, a
-// version and a level that go together with ours (design D12). What is remembered of them outlives
-// this process (design D16).
+// Tracks the other nodes, and decides whose frames are accepted. A site must have one instance, a
+// boot count that never falls, and a compatible version and level (D12). Each peer's progress is
+// stored, so that its loss of data is detected even after this node restarts (D16).
 #pragma once
 
 #include <map>
@@ -18,31 +18,31 @@ struct PeerView {
   std::optional<codec::SiteStatus> status;
   BootTime status_at;
   BootTime status_elapsed;  ///< Now::elapsed() at status_at
-  Millis clock_ahead;       ///< its wall clock before ours, when it last told
+  Millis clock_ahead;       ///< of this node's wall clock, at its last status
   NodeMode mode = NodeMode::starting;
   Level level = level_max;
   BootTime level_received_at;  ///< 0: not since this process began, and its level is a guess
-  bool foreign = false;        ///< another process speaks for this site too: it is not listened to
-  bool is_copied = false;      ///< of the same data folder: neither process is listened to
+  bool foreign = false;        ///< a second process claims this site, and is ignored
+  bool is_copied = false;      ///< of the same data folder: both processes are ignored
   BootTime foreign_seen_at;
   std::string_view logged_as;  ///< quarantine_of() when the foreign process was last logged
-  /// It came back with less than it had kept: it is not listened to, until it is taken in anew.
+  /// It restarted without data that it had stored, and is ignored until it rejoins.
   bool forgot = false;
-  bool has_joined = false;  ///< it was heard to be in the life that is remembered of it
+  bool has_joined = false;  ///< it was heard in the generation that `memory` has
   /// When it was last heard after a rejoin that this node has not applied; 0: there is none.
   BootTime rejoin_seen_at;
   PeerMemory memory;
   BootTime boot_seen_at;  ///< when memory.boot was first heard
-  Bits128 before;         ///< who spoke for it when the life began that is remembered of it
-  BootTime life_began;    ///< here
-  InstanceId stranger;    ///< who speaks for it from another generation: the log has said so
+  Bits128 before;         ///< its instance before that generation
+  BootTime life_began;    ///< when this node learnt of that generation
+  InstanceId stranger;    ///< an instance of another generation, already logged
   /// The memory before the latest start, until the new process shows that it receives frames.
   std::optional<PeerMemory> displaced;
   std::uint64_t newest_run = 0;  ///< of that start
   std::uint64_t clone_run = 0;   ///< a process that started while the known one kept running
 };
 
-/// Why `peer` is not listened to: "duplicate", "forgot", "itself"; empty: it is.
+/// Why `peer` is quarantined: "duplicate", "forgot" or "itself"; empty: it is not.
 std::string_view quarantine_of(const PeerView& peer);
 /// A node whose duplicate has another data folder is still heard, so it must stay in service: as a
 /// leader, it would otherwise keep its followers and serve nobody.
@@ -54,52 +54,50 @@ class Peers : Part {
       : Part(shell), federation_hash_(codec::federation_hash(settings_.federation)) {}
 
   const std::map<SiteId, PeerView>& all() const { return all_; }
-  /// nullptr: nobody speaks with that site.
+  /// nullptr: that site is not a peer.
   PeerView* find(SiteId site);
   /// After `site`, in turn; nullptr: there is no other.
   const SiteId* next_after(SiteId site) const;
 
-  /// The federation was recovered without this node, which is to end: it comes back quarantined.
+  /// The federation was recovered without this node, which must exit and restart quarantined.
   bool is_superseded(Now now) const {
     return superseded_at_ && now.boot - superseded_at_ >= 1_s;  // the disk has noted it by then
   }
   /// Once a second.
   void watch_leader(Now now);
 
-  /// Who is spoken with follows the members and the directory.
+  /// Updates the set of peers from the members and the directory.
   void follow(Now now);
-  /// The members have changed since.
+  /// The members have changed since follow().
   bool is_outdated() const { return replica_.members_since() != members_since_; }
-  /// At the start, after follow(): what was remembered of them.
+  /// At the start, after follow(): loads the stored state of each peer.
   void recall();
 
-  /// Notes who speaks for `peer`'s site. Anything but ok: the frame is not listened to.
+  /// Checks and records which process sent the frame. Anything but ok: the frame must be dropped.
   Errc admit(Now now, PeerView& peer, const codec::PeerHeader& header);
   /// After admit(), whatever it returned.
   static void note_reception(PeerView& peer, const codec::PeerFrame& frame);
-  /// What the replica says, to whoever may hear it.
+  /// Sends the replica's messages to the peers that may receive them.
   void send_raft(std::vector<replica::Message>& messages);
-  /// Nobody could be heard: nobody is late.
+  /// Restarts every peer's timeout, after a time in which this node could not receive.
   void excuse_all(Now now);
   bool is_silent(Now now, const PeerView& peer) const {
     return now.boot - peer.last_contact >= settings_.site_unreachable;
   }
-  /// Notes what a peer says of itself.
   static void take_status(Now now, PeerView& peer, codec::SiteStatus status);
-  /// What this node says of itself to each, with what it thinks of them.
+  /// Sends each peer this node's status, with its verdict on that peer.
   void send_status(Now now, const codec::SiteStatus& status);
   void send_status(Now now, SiteId site, codec::SiteStatus status);
-  /// The leader refuses this node, or more of the centres that are heard than listen to it: whoever
-  /// works here is as cut off as if it had lost them.
+  /// The leader, or most of the peers that are heard, refuse this node. Its users are then cut off.
   bool refuse_us(Now now) const;
-  /// What every member can apply, as far as this node has heard; who has been away for long is
-  /// upgraded before it comes back.
+  /// The highest level that all peers are known to support. A peer that has been silent for a
+  /// minute does not count, and must be upgraded before it returns.
   Level common_level(Now now) const;
 
-  /// Once a second: what the peers have on their disks for good. It goes to ours with what is
-  /// written anyway; a new start of a peer does not wait for that.
+  /// Once a second: records the peers' durable progress, which is stored with the next write. A
+  /// peer's restart is stored at once.
   void remember();
-  /// What there is to remember goes with this write.
+  /// Adds the peers' state to this write, if it has changed.
   void add_to(storage::WriteBatch& batch);
 
  private:

@@ -6,6 +6,7 @@
 
 #include "actors/core/room/state/canonical.hpp"
 #include "actors/core/views/queries.hpp"
+#include "actors/host/queries/expiry_queries.hpp"
 #include "actors/host/queries/node_view.hpp"
 #include "actors/host/queries/query_call.hpp"
 #include "messages/codec/directory_codec.hpp"
@@ -75,8 +76,14 @@ QueryOutcome answer_directory(const QueryCall& call) {
     return call.refuse({Errc::unauthorised, {}});
   }
   const Directory& directory = call.node->shell.room.directory();
-  if (call.query.argument == "key=own") {
-    return call.reply(key_reply(directory, support::to_hex(call.key)));
+  const std::string_view argument = call.query.argument, expiries = "expiries=";
+  if (argument.starts_with(expiries))
+    return answer_expiries(call, argument.substr(expiries.size()));
+  if (argument == "accounts") return answer_account_keys(call);
+  if (argument == "key=own") {
+    auto own = key_reply(directory, support::to_hex(call.key));
+    if (own) own->expiries = own_rights_ending(call);
+    return call.reply(own);
   }
   return call.reply(call.directory_query->reply(directory, call.query.argument));
 }

@@ -6,6 +6,8 @@
 #include "actors/core/views/hospitals_view.hpp"
 #include "actors/core/views/undelivered.hpp"
 #include "actors/core/views/view.hpp"
+#include "actors/core/views/waits_view.hpp"
+#include "actors/host/queries/expiry_queries.hpp"
 #include "actors/host/queries/outstanding.hpp"
 #include "actors/host/queries/query_call.hpp"
 
@@ -234,6 +236,9 @@ QueryOutcome answer_status(const QueryCall& call) {
   status.hospitals_trying =
       views::hospitals_trying(call.view, call.node->shell.ports.hospitals_trying(), call.key);
   status.outstanding = outstanding(*call.node, call.now, call.viewer);
+  if (call.query.argument == "idle")
+    status.idle = views::idle_exams(call.view, call.viewer.only_hospital());
+  status.expiries = visible_expiries(call);
   return call.reply(status);
 }
 

@@ -55,8 +55,8 @@ replies::LocalRoom local_room_status(const NodeView& node);
 /// For View::own_links.
 std::vector<room::StoredLink> own_links(const NodeView& node, FedTime now);
 
-/// Without `hospitals_trying` and `outstanding`, which depend on the viewer. `now.boot` 0 leaves
-/// out what needs the clock.
+/// Without `hospitals_trying`, `outstanding` and `expiries`, which depend on the viewer. `now.boot`
+/// 0 leaves out what needs the clock.
 replies::Status node_status(const NodeView& node, Now now);
 /// For no viewer, so a delivery's `detail` may name a patient.
 replies::Incidents node_incidents(const NodeView& node, Now now);

@@ -8,6 +8,7 @@
 #include "actors/core/views/view.hpp"
 #include "messages/types/base/limits.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/protocol/request_rank.hpp"
 
 namespace vigie::actors {
 namespace {
@@ -19,7 +20,7 @@ using ListedExams = std::vector<codec::ListedExam>;
 constexpr Millis summary_age_max = 60_s;
 
 codec::ListedExam listed_exam(const Exam& exam, UtcTime since) {
-  return {exam.id, exam.request.establishment, exam.urgency, exam.state, since};
+  return {exam.id, exam.request.establishment, waiting_urgency(exam), exam.state, since};
 }
 
 void keep_most_urgent(ListedExams& exams, std::size_t count) {

@@ -16,6 +16,9 @@
 #include "actors/host/queries/directory_query.hpp"
 #include "actors/host/queries/node_view.hpp"
 #include "actors/host/queries/query_call.hpp"
+#include "messages/types/exam_number.hpp"
+#include "messages/types/protocol/session_roles.hpp"
+#include "messages/workflow/expiries.hpp"
 
 namespace vigie::actors {
 namespace {
@@ -63,6 +66,16 @@ void add_findings(const NodeView& node, const views::View& view, replies::Incide
     };
     if (std::ranges::none_of(incidents.findings, is_same)) incidents.findings.push_back(own);
   }
+  std::erase_if(incidents.findings, presentation::is_valid_certificate);
+}
+
+/// Whether a list's filter is the number of an exam or of an order.
+bool is_lookup(const QueryCall& call, const std::vector<AuditedExam>& shown) {
+  const std::string& filter = call.query.argument;
+  const auto named = typed_exam_number(call.view.directory, filter);
+  return !filter.empty() && std::ranges::any_of(shown, [&](const AuditedExam& one) {
+    return one.order == filter || (named && one.exam == *named);
+  });
 }
 
 }  // namespace
@@ -85,10 +98,11 @@ QueryOutcome answer_exams(const QueryCall& call) {
   for (const views::ListedExam& row : list->rows) {
     if (row.shows_patient()) shown.push_back(audited(row.exam));
   }
+  const Access access{.exams = shown, .is_worklist = !is_lookup(call, shown)};
   if (list->rows.size() <= rows_on_room_thread_max || !call.has_query_thread) {
-    return call.reply(views::exam_list_json(call.view, *list, call.viewer), {.exams = shown});
+    return call.reply(views::exam_list_json(call.view, *list, call.viewer), access);
   }
-  call.record({.exams = shown});
+  call.record(access);
   return QueryWork{[list, viewer = call.viewer,
                     directory = call.directory_query->shared_copy(call.view.directory),
                     scalars = call.view.state.scalars(), at = call.view.now](QuerySources&) {
@@ -117,6 +131,11 @@ QueryOutcome answer_reader(const QueryCall& call) {
 }
 
 QueryOutcome answer_readers(const QueryCall& call) {
+  if (Role role{}; call.query.argument.starts_with(session_key_prefix) &&
+                   role_of(call.query.argument.substr(session_key_prefix.size()), role)) {
+    const room::Session* own = call.view.state.session_of(call.viewer.person, role);
+    return call.reply(std::to_string(own && own->live ? own->key.value : 0));
+  }
   const auto person = views::number_in(call.query.argument, 0);
   if (!person) return call.refuse({Errc::bad_value, {}});
   return call.reply(views::readers(call.view, PersonId{*person}, call.viewer.only_hospital()));
@@ -136,7 +155,7 @@ QueryOutcome answer_incidents(const QueryCall& call) {
     add_slowed_senders(*call.node, call.now, *incidents);
     add_findings(*call.node, view, *incidents);
   }
-  return call.reply(incidents, {.exams = shown});
+  return call.reply(incidents, {.exams = shown, .is_worklist = true});
 }
 
 QueryOutcome answer_aggregates(const QueryCall& call) {
@@ -152,7 +171,7 @@ QueryOutcome answer_unforwarded(const QueryCall& call) {
   std::vector<AuditedExam> shown;
   const auto stored = views::stored_exams(view, argument.substr(prefix.size()), call.query.reason,
                                           call.viewer, shown);
-  return call.reply(stored, {.exams = shown});
+  return call.reply(stored, {.exams = shown, .is_worklist = argument == prefix});
 }
 
 QueryOutcome answer_accounts(const QueryCall& call) {
@@ -162,7 +181,7 @@ QueryOutcome answer_accounts(const QueryCall& call) {
 QueryOutcome answer_studies(const QueryCall& call) {
   std::vector<AuditedExam> shown;
   const auto studies = views::studies(call.view, call.query.argument, call.viewer, shown);
-  return call.reply(studies, {.exams = shown});
+  return call.reply(studies, {.exams = shown, .is_worklist = true});
 }
 
 }  // namespace vigie::actors

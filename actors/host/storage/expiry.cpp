@@ -41,6 +41,13 @@ void Expiry::scanned(Now now, ExpiryScan scan) {
     if (!scan.problem) next_at_ = tomorrow;
     return;
   }
+  // Each erasure rewrites the archive. A new leader must not add one to the day's, least of all
+  // just after a failover, so exams are collected until the oldest has waited for a day.
+  const bool is_first = !room_.state().forgotten().through;
+  if (!is_first && !scan.problem && scan.overdue < expiry_interval) {
+    next_at_ = now.boot + (expiry_interval - scan.overdue);
+    return;
+  }
   Forget forget;
   forget.through = scan.through;
   forget.keep_days = scan.keep_days;

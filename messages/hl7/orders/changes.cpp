@@ -58,10 +58,11 @@ bool is_less_precise(std::string_view known, std::string_view incoming) {
     return std::ranges::any_of(now.parts,
                                [&](clinical::BodyParts one) { return (one & ~part) == 0; });
   };
-  return (!old.system.empty() && now.system != old.system) ||
-         (old.side != Side::none && now.side == Side::none) ||
-         (old.injection != Injection::unknown && now.injection == Injection::unknown) ||
-         !std::ranges::all_of(old.parts, is_kept);
+  const bool loses_system = !old.system.empty() && now.system != old.system;
+  const bool loses_side = old.side != Side::none && now.side == Side::none;
+  const bool loses_injection =
+      old.injection != Injection::unknown && now.injection == Injection::unknown;
+  return loses_system || loses_side || loses_injection || !std::ranges::all_of(old.parts, is_kept);
 }
 
 /// The values of the items that have the code and label of `like`, and are not among `except`.
@@ -228,9 +229,8 @@ void merge_context(const Sealed& base, const ContextItems& incoming, bool has_si
   }
 }
 
-}  // namespace
-
-std::string other_identity(const Identity& kept, const Identity& incoming) {
+/// Whether `incoming` has a trait that `kept` lacks. An omitted trait adds nothing.
+bool adds_to_identity(const Identity& kept, const Identity& incoming) {
   const auto is_family = [&](const std::string& name) {
     const std::string plain = capitals(name);
     return plain.empty() || plain == capitals(kept.birth_name) ||
@@ -239,11 +239,17 @@ std::string other_identity(const Identity& kept, const Identity& incoming) {
   const auto is_known = [&](std::string Identity::* part) {
     return capitals(kept.*part).starts_with(capitals(incoming.*part));
   };
-  const bool is_kept = is_family(incoming.birth_name) && is_family(incoming.usual_name) &&
-                       (is_known(&Identity::given) || is_other_given(incoming.given, kept)) &&
-                       is_known(&Identity::sex) && is_known(&Identity::status) &&
-                       kept.birth_date.starts_with(incoming.birth_date.substr(0, 8));
-  if (is_kept || is_unnamed(incoming)) return {};
+  if (!is_family(incoming.birth_name) || !is_family(incoming.usual_name)) return true;
+  // A sender may use another of the patient's given names.
+  if (!is_known(&Identity::given) && !is_other_given(incoming.given, kept)) return true;
+  if (!is_known(&Identity::sex) || !is_known(&Identity::status)) return true;
+  return !kept.birth_date.starts_with(incoming.birth_date.substr(0, 8));  // without the time of day
+}
+
+}  // namespace
+
+std::string other_identity(const Identity& kept, const Identity& incoming) {
+  if (!adds_to_identity(kept, incoming) || is_unnamed(incoming)) return {};
   std::string out = name_and_birth(incoming);
   const auto add = [&](std::string_view label, const std::string& value) {
     if (!value.empty()) out.append(out.empty() ? "" : ", ").append(label).append(value);

@@ -43,14 +43,16 @@ HazardKind kind_of_item(const ContextItem& item) {
 bool may_mention_hazard(const ContextItem& item) {
   const std::string& place = item.field;
   // The name of a recognised analyte may only look like a hazard: "troponine hypersensible".
-  if (item.is(ItemStatus::routine) && item.notes.empty() &&
-      clinical::names_other_analyte(item.label) && !clinical::may_measure_hazard(item.text))
-    return false;
-  if (unquoted(item).field == result_field || is_one_of(place.substr(0, 3), "PID NK1") ||
-      is_one_of(place, "PV1-3 PV1-6 PV1-7 PV1-10 ORC-12 OBR-16"))
-    return false;
-  return !is_taken_back(unquoted(item)) && !is_emptied(item) &&
-         (is_safety(item.code) || needs_label(item.code) || is_free_text(item.code));
+  if (item.is(ItemStatus::routine) && item.notes.empty()) {
+    if (clinical::names_other_analyte(item.label) && !clinical::may_measure_hazard(item.text))
+      return false;
+  }
+  if (unquoted(item).field == result_field) return false;
+  // Names of people and wards are not clinical text.
+  if (is_one_of(place.substr(0, 3), "PID NK1")) return false;
+  if (is_one_of(place, "PV1-3 PV1-6 PV1-7 PV1-10 ORC-12 OBR-16")) return false;
+  if (is_taken_back(unquoted(item)) || is_emptied(item)) return false;
+  return is_safety(item.code) || needs_label(item.code) || is_free_text(item.code);
 }
 
 void add_mentions(const Sealed& payload, std::size_t index, clinical::Patient patient,

@@ -277,26 +277,30 @@ bool is_superseded(const Known& known, const Wanted& wanted) {
 bool is_further(const Known& known, const Wanted& wanted) {
   const Order& order = wanted.order;
   // A phoned exam waits for this order, whose words always differ from the caller's.
-  const bool is_awaited =
-      is_new(order) && is_first(order.request.key) && has(known.exam->flags, ExamFlag::phoned) &&
+  const bool is_first_order = is_new(order) && is_first(order.request.key);
+  const bool awaits_order =
+      has(known.exam->flags, ExamFlag::phoned) &&
       !clinical::are_different(known.exam->request.modality, order.request.modality);
-  if (is_awaited) return false;
-  const bool asks_another = is_new(order) && known.fit < Fit::open;
-  // Some systems have one filler number for all procedures of an order.
-  const bool is_shared =
-      asks_another && (known.accession == Numbers::others || known.study == Numbers::others);
-  const bool is_other_side = are_two_sides(as_covered(known.asked, wanted), wanted.asked);
+  if (is_first_order && awaits_order) return false;
   if (known.filler == Numbers::others) return true;
+  // The cancellation of one side must not cancel the other.
+  const bool is_other_side = are_two_sides(as_covered(known.asked, wanted), wanted.asked);
   if (order.action == Action::cancel && is_other_side && known.asked.side != Side::both)
     return true;
-  if (known.filler == Numbers::same && !is_shared) return false;
-  const bool is_other =
-      known.accession == Numbers::others || (asks_another && known.study == Numbers::others);
-  if (is_other) return !known.is_listed() || known.fit == Fit::listed;
-  if (is_superseded(known, wanted) || (is_other_side && !is_new(order))) return false;
-  const bool asks_new_question =
-      (is_new(order) || order.action == Action::amend) && has_new_question(known, wanted);
-  return (asks_another || asks_new_question) && is_final(known.exam->state) && !known.is_listed();
+  // Some systems have one filler number for all procedures of an order.
+  const bool asks_another = is_new(order) && known.fit < Fit::open;
+  const bool has_own_images = known.accession == Numbers::others || known.study == Numbers::others;
+  const bool is_second_procedure = asks_another && has_own_images;
+  if (known.filler == Numbers::same && !is_second_procedure) return false;
+  if (known.accession == Numbers::others || is_second_procedure)
+    return !known.is_listed() || known.fit == Fit::listed;
+  if (is_superseded(known, wanted)) return false;
+  if (is_other_side && !is_new(order)) return false;  // a correction of the side
+  // Nothing numbers the two apart. An exam without a report can still follow the change.
+  if (!is_final(known.exam->state) || known.is_listed()) return false;
+  if (asks_another) return true;
+  const bool states_request = is_new(order) || order.action == Action::amend;
+  return states_request && has_new_question(known, wanted);
 }
 
 using Exams = std::vector<const Known*>;

@@ -46,31 +46,46 @@ void take_fields(const Fields& fields, const Sealed& newer, Sealed& out) {
   }
 }
 
+bool omits_any(const Identity& incoming, const Identity& known,
+               std::initializer_list<std::string Identity::*> parts) {
+  return std::ranges::any_of(
+      parts, [&](auto part) { return (incoming.*part).empty() && !(known.*part).empty(); });
+}
+
+bool has_same_numbers(const Sealed& newer, const Sealed& base) {
+  const std::string &incoming = newer.identity.ipp, &known = base.identity.ipp;
+  if (!incoming.empty() && incoming != known) return false;
+  return !known.empty() || ins_number(newer) == ins_number(base);
+}
+
+bool abridges_identity(const Identity& incoming, const Identity& known) {
+  if (!is_name_unchanged(incoming, known)) return false;
+  if (omits_any(incoming, known, {&Identity::ins, &Identity::birth_name})) return true;
+  return incoming.given.size() < known.given.size() || is_other_given(incoming.given, known);
+}
+
 /// `newer` leaves out what is known of the patient, as a PACS tells less than who ordered; or it is
 /// an order, and the hospital's record has said who they are.
 bool keeps_patient(const Sealed& newer, const Sealed& base) {
   const Identity &incoming = newer.identity, &known = base.identity;
-  const auto leaves_out = [&](std::string Identity::* part) {
-    return (incoming.*part).empty() && !(known.*part).empty();
-  };
   if (!has_name(known)) return false;
-  if (!has_name(incoming) || (base.by_record && !newer.by_record)) return true;
+  if (!has_name(incoming)) return true;
+  // The patient record (ADT) outranks an order, and a name outranks a placeholder.
+  if (base.by_record && !newer.by_record) return true;
   if (is_unnamed(incoming) && !is_unnamed(known)) return true;
+  const bool is_short =
+      omits_any(incoming, known, {&Identity::birth_date, &Identity::sex, &Identity::status});
+  // A record replaces the identity, unless it only repeats it in short.
+  if (newer.by_record)
+    return is_short && is_name_unchanged(incoming, known) && has_same_numbers(newer, base);
+  // An order with a number outranks what a person typed.
   const bool is_identified = !incoming.ipp.empty() || !incoming.ins.empty();
-  if (is_typed(base) && !is_typed(newer) && !newer.by_record && is_identified) return false;
-  const bool is_short = leaves_out(&Identity::birth_date) || leaves_out(&Identity::sex) ||
-                        leaves_out(&Identity::status);
-  if (newer.by_record) {
-    return is_short && is_name_unchanged(incoming, known) &&
-           (incoming.ipp == known.ipp || incoming.ipp.empty()) &&
-           (!known.ipp.empty() || ins_number(newer) == ins_number(base));
-  }
-  const bool is_abridged =
-      is_name_unchanged(incoming, known) &&
-      (incoming.given.size() < known.given.size() || is_other_given(incoming.given, known) ||
-       leaves_out(&Identity::ins) || leaves_out(&Identity::birth_name));
-  return !is_unnamed(known) &&
-         (is_short || is_abridged || leaves_out(&Identity::ipp) || leaves_out(&Identity::given));
+  const bool follows_typed = is_typed(base) && !is_typed(newer);
+  if (follows_typed && is_identified) return false;
+  if (is_unnamed(known)) return false;
+  // Between two orders, the fuller identity stays.
+  if (is_short || abridges_identity(incoming, known)) return true;
+  return omits_any(incoming, known, {&Identity::ipp, &Identity::given});
 }
 
 /// By whose header the order was made, or nobody's yet.

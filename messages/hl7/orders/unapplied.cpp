@@ -127,6 +127,17 @@ void dispute_side(Digest sender, Side ordered, Side incoming, Sealed& out) {
                  remark_item(Remark::side_dispute, words(ordered), words(incoming)), sender);
 }
 
+/// Whether the lateness of its message applies to this item.
+bool is_late_item(const ContextItem& item, const Sealed& base, Lateness late) {
+  const bool is_fact =
+      is_safety(item.code) || has_code_in(item, {"weight", "height", observation_code});
+  if (!late.order && !is_fact) return false;  // only the patient's facts are outdated
+  if (is_about_side(item)) return false;      // it goes with the procedure
+  if (is_history(item)) return false;         // it replaces nothing
+  if (is_remark(item) && item.code != hold_code) return false;  // Vigie wrote it
+  return !is_later_observation(item, base.context);  // its own date outranks the message's
+}
+
 }  // namespace
 
 void note_unapplied(Sealed& sealed, Concerns concerns, const ContextItem& item, Digest sender) {
@@ -141,11 +152,7 @@ void set_outdated_aside(const Sealed& base, Lateness late, const Protocol* proto
   if (late.order) set_outdated_order_aside(base, protocol, incoming);
   BaseSummary summary{clinical::KnownHazards(hazards_of(base)), notable_codes(base)};
   for (ContextItem& item : std::exchange(incoming.context, {})) {
-    const bool is_fact =
-        is_safety(item.code) || has_code_in(item, {"weight", "height", observation_code});
-    const bool is_late = (late.order || is_fact) && !is_about_side(item) && !is_history(item) &&
-                         (!is_remark(item) || item.code == hold_code) &&
-                         !is_later_observation(item, base.context);
+    const bool is_late = is_late_item(item, base, late);
     ContextItem earlier = item;
     earlier.set(ItemStatus::earlier);
     const bool is_known = holds_item(base.context, item) || holds_item(base.context, earlier);

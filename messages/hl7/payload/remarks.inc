@@ -11,8 +11,9 @@ REMARK(outdated, "outdated", "{} (message antérieur, non appliqué)", "{} (olde
 REMARK(range, "", "norme {}", "normal range {}")
 REMARK(deadline, "wanted", "avant {}", "at the latest {}")
 REMARK(pregnant, "pregnancy", "enceinte", "pregnant", "enceinte (PV1-15 B6)")
-REMARK(document, "document", "{} ({}, {} octets), joint à la demande : le demander à l'hôpital",
-       "{} ({}, {} bytes), attached to the request: ask the hospital for it")
+REMARK(document, "document", "{} ({}, {} octets), non consultable ici : le demander à l'hôpital",
+       "{} ({}, {} bytes), cannot be opened here: ask the hospital for it",
+       "{} ({}, {} octets), joint à la demande : le demander à l'hôpital")
 REMARK(cut, "cut", "texte de la demande trop long, coupé : demander la suite à l'hôpital",
        "the request's text is too long and was cut: ask the hospital for the rest")
 REMARK(side_by_code, "side", "{} (selon le code de l'examen)", "{} (by the exam's code)")

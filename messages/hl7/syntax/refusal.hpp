@@ -42,12 +42,16 @@ struct Place {
 /// A received code or name, for a sentence: in guillemets, short.
 std::string shown(std::string_view received);
 
+/// The causes on which the intake decides. The text is only for people.
+enum class RefusalCause : std::uint8_t { other, unknown_order, acquisition_begun, ultrasound };
+
 /// Answered AE: sending the same message again cannot succeed.
 struct Refusal {
   ErrorCode code = ErrorCode::segment_sequence;
   Place place;
   std::string text;           ///< French, never a patient's data
   std::string received = {};  ///< the hospital's name or the order number at fault, if any
+  RefusalCause cause = RefusalCause::other;
 };
 
 /// Nobody on this line is called so.

@@ -115,10 +115,13 @@ bool is_side_in_scheme(const Coded& value) {
 
 /// Code and text are a part of the body and its side: "genou^gauche".
 bool is_split_at_side(const Coded& value) {
-  return value.scheme.empty() && !value.code.empty() && !value.text.empty() &&
-         value.code.find_first_of("0123456789") == std::string::npos &&
-         (side_alone(value.text) != Side::none ||
-          (value.code.size() > 2 && side_alone(value.code) != Side::none));
+  if (value.code.empty() || value.text.empty()) return false;
+  const bool is_real_code =
+      !value.scheme.empty() || value.code.find_first_of("0123456789") != std::string::npos;
+  if (is_real_code) return false;
+  if (side_alone(value.text) != Side::none) return true;
+  // A short code such as "D" need not be a side.
+  return value.code.size() > 2 && side_alone(value.code) != Side::none;
 }
 
 }  // namespace

@@ -77,27 +77,44 @@ Idiom idiom_of_word(const TextWords& words, std::size_t i) {
   return follows_part ? Idiom::maybe : Idiom::yes;
 }
 
+/// "R/O", "D/T".
+bool begins_abbreviation(const TextWord& letter, const TextWord& next) {
+  if (next.text.size() != 1) return false;
+  const std::string pair = letter.text + next.text;
+  if (pair == "RO") return true;
+  return letter.after == '/' && lists_word(" DT DC DO RT RV LS GL ", pair);
+}
+
+bool is_unit_letter(const TextWord& previous, const TextWord& letter) {
+  // "mmol/L", but neither "R/L" nor "knee/L".
+  const bool may_be_litre = letter.before == '/' && letter.text == "L";
+  const bool expects_side = previous.text == "R" || is_paired_part(previous.text);
+  if (may_be_litre && !expects_side) return true;
+  if (!is_numeral(previous) || !is_phrase(previous, letter)) return false;
+  if (letter.text == "D") return lists_word(" 2 3 4 ", previous.text);  // "3 D"
+  return letter.text != "R";                                            // grams and litres
+}
+
+/// "L 4" is a vertebra, but "G 2 incidences" is a side with its number of views.
+bool is_numbered_letter(const TextWords& words, std::size_t i) {
+  const TextWord &letter = words[i], &next = words[i + 1];
+  if (letter.text == "R") return false;
+  if (!is_numeral(next) || !is_phrase(letter, next)) return false;
+  return next.after != '/' && !clinical::is_listed("after a count", words[i + 2].text);
+}
+
 /// An elision, an initial, a unit, an abbreviation, a vertebra, or part of a name.
 Idiom idiom_of_letter(const TextWords& words, std::size_t i) {
   const TextWord &previous = words[i - 1], &letter = words[i], &next = words[i + 1];
   const std::string pair = letter.text + next.text;
-  const bool is_abbreviation =
-      next.text.size() == 1 &&
-      (pair == "RO" || (letter.after == '/' && lists_word(" DT DC DO RT RV LS GL ", pair)));
-  const bool is_unit = (is_numeral(previous) && is_phrase(previous, letter) && letter.text != "R" &&
-                        (letter.text != "D" || lists_word(" 2 3 4 ", previous.text))) ||
-                       (letter.before == '/' && letter.text == "L" && previous.text != "R" &&
-                        !is_paired_part(previous.text));
+  if (letter.after == '\'') return Idiom::yes;  // an elision
+  if (begins_abbreviation(letter, next) || is_unit_letter(previous, letter)) return Idiom::yes;
   const bool is_name = clinical::is_listed("before a letter", previous.text) ||
                        clinical::is_listed("after a letter", next.text);
-  if (letter.after == '\'' || is_abbreviation || is_unit || is_name) return Idiom::yes;
-  const bool counts_views =
-      next.after == '/' || clinical::is_listed("after a count", words[i + 2].text);
-  const bool is_numbered =
-      is_numeral(next) && is_phrase(letter, next) && letter.text != "R" && !counts_views;
+  if (is_name) return Idiom::yes;
   const bool is_joined =
       letter.after == '/' && next.text.size() == 1 && !lists_word(" DG GD LR RL ", pair);
-  if (!is_numbered && !is_joined) return Idiom::no;
+  if (!is_numbered_letter(words, i) && !is_joined) return Idiom::no;
   const bool is_parity = pair.starts_with('G') && words[i + 2].text == "P";  // G 2 P 1
   return is_paired_part(previous.text) && !is_parity ? Idiom::maybe : Idiom::yes;
 }

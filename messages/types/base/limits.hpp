@@ -1,4 +1,5 @@
 // Every bound of the system that two modules must agree on, with its unit in its name.
+// Each needs a row in actors/core/views/bounds.inc, which says what happens when it is reached.
 #pragma once
 
 #include <cstddef>
@@ -81,6 +82,8 @@ inline constexpr std::size_t ceilings_count = 64;            ///< of an engine
 inline constexpr std::size_t roster_count = 8192;            ///< shifts of the directory
 inline constexpr std::size_t published_shifts_count = 2000;  ///< added by one PublishRoster
 inline constexpr std::size_t hand_over_count = 1000;         ///< open exams that a list shows
+inline constexpr std::int64_t finished_shifts_days = 365;
+inline constexpr std::size_t clock_steps_count = 256;
 inline constexpr std::size_t closed_keys_count = 1u << 20;
 inline constexpr std::int64_t closed_keys_days = 90;
 inline constexpr std::size_t messages_count = 64;          ///< on one exam

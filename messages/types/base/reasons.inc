@@ -245,8 +245,8 @@ REASON(161, callee_size, "say who answered the call, in 1 to 128 bytes",
 REASON(162, deferred_before, "a reader can defer a wait only once: ask the duty head",
        "un lecteur ne reporte une alerte qu'une fois : demandez au chef de garde")
 REASON(163, newer_result,
-       "the call is recorded, but there is another result to phone: open the exam again",
-       "l'appel est noté, mais un autre résultat reste à téléphoner : rouvrez l'examen")
+       "this is recorded, but the doctor has yet to learn of another result: open the exam again",
+       "c'est noté, mais un autre résultat reste à transmettre au médecin : rouvrez l'examen")
 REASON(164, reviewed_text_changed,
        "a colleague's text has changed, so yours was not sent: read it, then sign again",
        "le texte d'un confrère a changé, le vôtre est NON ENVOYÉ : relisez-le, puis signez de nouveau")

@@ -114,19 +114,6 @@ Result<void> record_identities(const Directory& live, Directory& wanted) {
   return {};
 }
 
-/// An upper bound of their encoded size.
-std::size_t encoded_bytes(const std::vector<PartyIdentity>& identities) {
-  std::size_t bytes = 0;
-  for (const PartyIdentity& x : identities) {
-    bytes += 64;
-    for (const auto* text :
-         {&x.name, &x.number, &x.display_name, &x.phone, &x.address, &x.zone, &x.feed}) {
-      if (!text->empty()) bytes += text->size() + 8;
-    }
-  }
-  return bytes;
-}
-
 Person as_retired(const Person& person) {
   Person retired;
   retired.id = person.id;
@@ -201,6 +188,18 @@ std::uint32_t unused_id(const Directory& directory, PartyKind kind) {
     if (was.kind == kind) last = std::max(last, was.id);
   }
   return last + 1;
+}
+
+std::size_t encoded_bytes(const std::vector<PartyIdentity>& identities) {
+  std::size_t bytes = 0;
+  for (const PartyIdentity& x : identities) {
+    bytes += 64;
+    for (const auto* text :
+         {&x.name, &x.number, &x.display_name, &x.phone, &x.address, &x.zone, &x.feed}) {
+      if (!text->empty()) bytes += text->size() + 8;
+    }
+  }
+  return bytes;
 }
 
 Result<void> keep_history(const Directory& live, Directory& wanted) {

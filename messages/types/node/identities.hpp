@@ -40,4 +40,7 @@ Result<void> retire_person(Directory& directory, PersonId id, UtcTime now, KeyId
 /// What files and spreadsheets list.
 Directory without_retired(Directory directory);
 
+/// An upper bound of their encoded size, which limits::former_identities_bytes applies to.
+std::size_t encoded_bytes(const std::vector<PartyIdentity>& identities);
+
 }  // namespace vigie

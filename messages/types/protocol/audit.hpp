@@ -64,6 +64,7 @@ struct Access {
   std::string_view detail = {};  ///< written as it is, so never a patient's data or a search term
   LogIndex entry = {};           ///< the log entry that the line is about, if any
   std::string_view outcome_text = {};  ///< replaces `outcome` where no Errc fits
+  bool is_worklist = false;  ///< the user did not choose these exams, so repeats fold for longer
 };
 
 /// A line of a trail. Its hash stands for all lines up to it.

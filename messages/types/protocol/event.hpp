@@ -60,7 +60,8 @@ struct ExamCard {
   std::string instructions;
   std::uint32_t revision = 0;  ///< Stops::revision(); 0 from an older node
   Concerns unacked = {};
-  bool in_progress = false;  ///< the scan has not ended, so images may be missing
+  bool in_progress = false;             ///< the scan has not ended, so images may be missing
+  VitalCue vital_cue = VitalCue::none;  ///< pending_cue()
   bool operator==(const ExamCard&) const = default;
 };
 

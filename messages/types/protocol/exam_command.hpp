@@ -138,7 +138,7 @@ struct CloseTask {
   std::uint32_t revision = 0;  ///< Stops::revision() as it was shown; 0: not stated
   /// For the task `identity`: the exam takes the identity that the hospital gave. Level 12.
   bool same_patient = false;
-  LogIndex seen = {};  ///< for unread_answer, as in TellResult
+  LogIndex seen = {};  ///< for unread_answer and critical_result, as in TellResult
   bool operator==(const CloseTask&) const = default;
 };
 
@@ -217,6 +217,7 @@ struct ResendReport {
 /// The hospital has taken note of the critical result.
 struct AckCritical {
   ExamRef exam;
+  LogIndex seen = {};  ///< as in TellResult
   bool operator==(const AckCritical&) const = default;
 };
 

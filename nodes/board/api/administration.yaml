@@ -39,15 +39,18 @@ paths:
     post:
       operationId: invitePerson
       summary: Creates an invitation link, which works once within 72 hours; for administrators
-      description: With `rpps` and `centre`, it adds a radiologist to the directory first. It needs level 10.
+      description: With `roles`, or a radiologist's `rpps` and `centre`, it adds the person to the directory first. It needs level 10.
       x-body:
-        x-optional: [rpps, centre, modalities, regulator_until]
+        x-optional: [rpps, centre, modalities, regulator_until, roles, hospital, area]
         properties:
           person: {type: string, description: "A whole name, or an id."}
           rpps: {type: string}
           centre: {type: string}
           modalities: {type: string, description: "Default: `CT,MR,CR,DX`."}
           regulator_until: {type: string, description: The date on which their qualification as a regulator ends.}
+          roles: {type: string, description: "Such as `requester` or `reader,duty_head`."}
+          hospital: {type: string, description: Limits the person to it. A requester or a technologist needs one.}
+          area: {type: string, description: For the role `agency`.}
       x-reply: {$ref: Invitation}
       x-errors: [409]
   /keys/revoke:
@@ -57,6 +60,24 @@ paths:
       x-body: *key_id
       x-reply: {$ref: CommandReply}
       x-errors: [404, 409]
+  /expiries:
+    get:
+      operationId: listExpiries
+      summary: What ends soon or has ended; users who do not run the service get only their own rows
+      parameters:
+        - {name: within, description: Days to look ahead., schema: {type: integer, minimum: 0, maximum: 3660, default: 60}, example: 90}
+      x-reply: {$ref: ExpiryList}
+  /expiries/extend:
+    post:
+      operationId: extendExpiries
+      summary: Gives many expiries a later end, all or none; for administrators
+      x-body:
+        x-optional: [until]
+        properties:
+          ids: {type: array, items: {type: string}}
+          until: {type: string, description: "A timestamp; by default in a year. All but keys end at the midnight UTC before it."}
+      x-reply: {$ref: CommandReply}
+      x-errors: [409]
   /feeds:
     get:
       operationId: listFeeds
@@ -66,7 +87,7 @@ paths:
   /audit:
     post:
       operationId: queryAudit
-      summary: The audit records of all centres that meet the criteria, oldest first; for auditors
+      summary: The audit records of all centres that meet the criteria, by default oldest first; for auditors
       description: >-
         Each centre records the query. **The list is incomplete if `missing` is not empty.** A search that takes more than
         15 seconds returns what it has found, perhaps nothing, and continues with `next`.
@@ -132,11 +153,17 @@ components:
         kind: {$ref: AuditKind, description: "Default: all but `witness` and `trail`."}
         from: {$ref: Timestamp}
         until: {$ref: Timestamp, description: Excluded.}
+        newest_first:
+          type: boolean
+          description: >-
+            Starts with the newest records, and replies after a second if it has found any. With `order`, records that
+            lack the order number come on the last pages.
         size: {type: integer, minimum: 1, maximum: 1000, default: 100}
         page: {type: string, description: "`next` of the previous reply, with the same criteria."}
     AuditPage:
-      x-optional: []
+      x-optional: [newest_first]
       properties:
+        newest_first: {type: boolean, description: "Absent unless it was asked for, and no centre runs 0.3.0 or earlier."}
         records: {type: array, items: {$ref: AuditRecord}}
         next: {type: string, description: The value of `page` for the next page; empty on the last.}
         missing:

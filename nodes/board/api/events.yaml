@@ -18,6 +18,12 @@ paths:
         - {name: state, description: A reader also gets `ReaderUpdate` messages., schema: {type: boolean}, example: true}
         - {name: post, description: "A reader's post, for a token. It applies to a new session.", schema: {type: string}, example: lyon-1}
         - {name: client, description: "Names this run of your program. Your sockets with another name get `lost`.", schema: {type: string}, example: a1}
+        - name: takes
+          description: >-
+            For a socket that reconnects without a person's action. `own` does not take over a live session that the person has
+            since used in another browser or with another key. `never` takes over none. Both join a session that this board has,
+            and otherwise get `lost`.
+          schema: {type: string, enum: [own, never]}
       x-client-messages: {$ref: Heartbeat}
       responses:
         101:
@@ -80,13 +86,17 @@ components:
         reader: {$ref: ReaderState}
         locked: {type: boolean, description: "The login is locked: the card has no patient data."}
     HeartbeatReply:
-      x-optional: [holds_ms, ticket]
+      x-optional: [holds_ms, ticket, ends_ms, locks_ms, lock_after_ms, is_used_elsewhere]
       properties:
         op: {type: string, enum: [beat]}
         mark: {type: number, nullable: true, description: Null if the heartbeat had none.}
         now: {$ref: Timestamp}
         locked: {type: boolean}
         ticket: {$ref: Ticket}
+        ends_ms: {type: integer, description: The time until the login ends. Absent for a token.}
+        locks_ms: {type: integer, description: The time until an idle login locks. Absent if it never does.}
+        lock_after_ms: {type: integer, description: What activity resets `locks_ms` to.}
+        is_used_elsewhere: {type: boolean, description: The person last worked in this role in another browser.}
         holds_ms: {type: integer, description: The exam that you hold goes to no other person before `mark + holds_ms`.}
     SessionOpened:
       x-optional: []
@@ -157,7 +167,9 @@ x-additions:
     required: [exam, state, urgency, flags, images]
     properties:
       flags: {type: array, items: {type: string, example: critical}}
-      alert: {$ref: Alert, description: "For a regulator: `alarm` if the request is P0 or was asked as such."}
+      alert: {$ref: Alert, description: "For a regulator: `alarm` if the request is P0, was asked as such, or names a vital procedure."}
+      rank: {type: integer, description: "For a regulator: lower ranks are regulated first. 0 is vital, 1 possibly vital, and 2 to 4 are P1 to P3."}
+      proposed_urgency: {$ref: Urgency, description: "For a regulator: the default with a protocol that is not vital."}
       name: {type: string, description: As in an exam.}
       name_english: {type: string, description: As in an exam.}
       unacked: {type: array, items: {type: string, example: hazard}, description: As in an exam.}

@@ -28,7 +28,7 @@ paths:
           description: >-
             `open`, `late`, `due` (with a wait that has reached your `role`), `tasks`,
             `mine` (news about your reports), `messages` (with an unread message for your role),
-            `left` (exams that you lost), a state, an
+            `left` (exams that you lost), `idle` (for over a week), a state, an
             urgency, a hospital, or an exam or order number. Default: all.
           schema: {type: string}
         - name: sort

@@ -19,6 +19,28 @@ paths:
           headers:
             Set-Cookie: {description: Send its name and value back as `Cookie`., schema: {type: string}}
           content: {application/json: {schema: {allOf: [{$ref: Done}, {properties: {login: {$ref: LoginSecret}}}]}}}
+  /renew:
+    post:
+      operationId: renewLogin
+      summary: Begins a new login for your account, while the current one keeps working
+      description: >-
+        It sets no cookie. The reply, or the refusal `second_factor`, has the new secret in `login`. Send that as `X-Vigie-Login`
+        with the second factor, and then with `POST renew/finish`.
+      security: [cookie: []]
+      x-body: &password
+        x-optional: []
+        properties:
+          password: {type: string, format: password}
+      x-reply:
+        allOf: [{$ref: Done}, {required: [login], properties: {login: {$ref: LoginSecret}}}]
+  /renew/finish:
+    post:
+      operationId: finishRenewal
+      summary: Sets the cookie to the complete login that `X-Vigie-Login` names
+      description: Open your sockets again, because they end with the earlier login.
+      security: [cookie: []]
+      x-reply:
+        allOf: [{$ref: Done}, {properties: {login: {$ref: LoginSecret}, ticket: {$ref: Ticket}}}]
   /resume:
     post:
       operationId: resumeLogin
@@ -110,10 +132,7 @@ paths:
       operationId: renewRecoveryCodes
       summary: Replaces the recovery codes of an account that has a second factor
       security: [cookie: []]
-      x-body: &password
-        x-optional: []
-        properties:
-          password: {type: string, format: password}
+      x-body: *password
       x-reply: {$ref: RecoveryCodes}
       x-errors: [409]
   /lock:

@@ -78,7 +78,7 @@ class Protocol:
         name = node["displayName"].partition(".capnp:")[2]
         if name.endswith(".epoch"):
             return {"$ref": "Epoch"}
-        if name == "ExamRef":
+        if name in ("ExamRef", "AckCritical.exam"):
             return {"$ref": "ExamRef"}
         if "." in name:
             return self.struct(node)

@@ -57,6 +57,7 @@ components:
       properties:
         until: {$ref: Timestamp}
         warning: {type: string, description: For the user. Empty until the last 14 days.}
+        expiries: {type: array, items: {$ref: Expiry}, description: "Your qualifications and privileges that end, and a duty head's roster."}
     Me:
       x-optional: [draft_key, ticket, boards]
       properties:

@@ -22,7 +22,8 @@ paths:
       description: >-
         Send only what is new. A question, history, allergy, implant or precaution is added to the earlier ones; any other
         value replaces the old one, which stays visible. Only the hospital's system can change the `patient` and
-        `requester` of an HL7 order. `establishment`, `order`, `id`, `phoned` and `instead_of_ultrasound` have no effect.
+        `requester` of an HL7 order. `establishment`, `order`, `id`, `phoned`, `create_only` and `instead_of_ultrasound` have
+        no effect.
       parameters: [{$ref: exam}, {$ref: role}]
       x-body: {$ref: ExamAddition}
       x-reply: {$ref: CommandReply}
@@ -54,6 +55,14 @@ paths:
       parameters:
         - {name: role, in: query, description: "One of your roles. Without it, the list is empty.", schema: {$ref: Role}}
       x-reply: {$ref: DueAlerts}
+  /hospital-alerts:
+    get:
+      operationId: listHospitalAlerts
+      summary: The state of your hospital's exams, without patient data
+      description: A locked login may ask, so that its screen can ring.
+      parameters:
+        - {name: role, in: query, description: One of your roles., schema: {$ref: Role}}
+      x-reply: {$ref: HospitalAlerts}
   /birth-date:
     post:
       operationId: readBirthDate
@@ -90,6 +99,22 @@ components:
               due_at: {$ref: Timestamp}
               instruction: {type: integer, description: "For a call with instructions, the number of the newest; otherwise 0."}
               alert: {$ref: Alert}
+    HospitalAlerts:
+      required: [exams]
+      properties:
+        exams:
+          type: array
+          items:
+            required: [exam, state, urgency, instruction]
+            properties:
+              exam: {$ref: ExamNumber}
+              state: {$ref: ExamState}
+              urgency: {$ref: Urgency}
+              alert: {$ref: Alert}
+              result_index: {$ref: LogIndex}
+              parent: {type: string, description: As in an exam.}
+              purpose: {type: string, description: As in an exam.}
+              instruction: {type: integer, description: "The number of the newest that your role has to confirm, or 0."}
     BirthDate:
       required: [birth_date]
       properties:
@@ -130,5 +155,6 @@ components:
         phone: {type: string, description: The number to call back.}
         phoned: {type: boolean, description: The request came by phone.}
         instead_of_ultrasound: {type: boolean}
+        create_only: {type: boolean, description: "Refuse (409) instead of updating the exam that has this `id` or `order`."}
     ExamAddition:
       properties: *form

@@ -250,7 +250,9 @@ client::SessionHandler UserConnection::handler(Role role) {
   };
   handler.lease = [this, role](client::Session& session) {
     for (auto& [number, watch] : listeners_) {
-      if (watch.listener.role == role) watch.checks_until = {};
+      if (watch.listener.role != role) continue;
+      watch.checks_until = {};
+      if (watch.listener.on_renewal) watch.listener.on_renewal();
     }
     note_accept_mode(session);
   };
@@ -351,13 +353,18 @@ std::uint64_t UserConnection::listen(Listener listener, LogIndex from) {
   const Role role = listener.role;
   Watch& watch = listeners_[number] = {std::move(listener), 0, {}, from};
   watch.listener.on_message(service_message());
+  if (!watch.listener.takes_session && !find_session(role)) {
+    watch.listener.on_message({{"op", "lost"}, {"code", "superseded"}});
+    return number;
+  }
   role_sessions_[role].is_absent = false;
   client::Session& mine = session(role, true);
   mine.come_back();  // after leave_local_room()
   if (mine.state() == client::Session::State::live) {
     watch.listener.on_message({{"op", "attached"}, {"site", client_->site_of()}});
     follow(watch, mine);
-    watch.checks_until = client::boot_now() + takeover_check_timeout;
+    if (watch.listener.takes_session)
+      watch.checks_until = client::boot_now() + takeover_check_timeout;
     client_->renew(mine);
   }
   if (const auto state = mine.reader_state()) send_state(watch.listener, *state);

@@ -23,6 +23,10 @@ struct Listener {
   Role role = Role::none;
   std::function<void(const Json&)> on_message;
   bool wants_state = false;  ///< of a reader
+  /// False: it only joins a session that this board has. Until there is one, it is told `lost`.
+  bool takes_session = true;
+  /// A node has confirmed that the session is this board's. Must not add or remove listeners.
+  std::function<void()> on_renewal = {};
 };
 
 class UserConnection {

@@ -2,6 +2,7 @@
 
 #include <sodium.h>
 
+#include <algorithm>
 #include <utility>
 
 namespace vigie::board {
@@ -9,12 +10,14 @@ namespace {
 
 constexpr Millis rest_after{15'000};  ///< without a browser and without a question
 
-}  // namespace
-
+/// In a local room, a reader may also regulate and steer.
+/// @param own The user's roles in the directory.
 bool may_borrow(const User& user, Set<Role> own, Role role) {
   return (role == Role::regulator || role == Role::duty_head) && own.contains(Role::reader) &&
          user.only_role == Role::none && user.connection->has_local_room();
 }
+
+}  // namespace
 
 std::unique_ptr<UserConnection> Users::make_connection(const link::KeyPair& keys,
                                                        const std::string& only_centre) const {
@@ -82,6 +85,22 @@ User* Users::most_recent() {
     if (user.connection->is_up() && (!found || user.used > found->used)) found = &user;
   }
   return found;
+}
+
+Set<Role> Users::roles_of(const User& user) const {
+  const Set<Role> all = names_.roles_of(user.person);
+  if (user.only_role == Role::none) return all;
+  const bool is_held = all.contains(user.only_role) || !names_.directory()->version;
+  return is_held ? Set<Role>::of(user.only_role) : Set<Role>{};
+}
+
+bool Users::may_act_as(const User& user, Role role) const {
+  const Set<Role> own = roles_of(user);
+  return own.contains(role) || may_borrow(user, own, role);
+}
+
+bool Users::has_login_links() const {
+  return std::ranges::any_of(users_, [](const auto& entry) { return entry.second.has_login_link; });
 }
 
 void Users::sweep(const std::function<bool(const User&)>& has_login) {

@@ -30,10 +30,6 @@ struct User {
   bool is_resting = false;      ///< its sessions were closed since it was last used
 };
 
-/// In a local room, a reader may also regulate and steer.
-/// @param own The user's roles in the directory.
-bool may_borrow(const User& user, Set<Role> own, Role role);
-
 class Users {
  public:
   Users(const settings::BoardSettings& settings, Loop& loop, const SchemaJson& schema,
@@ -49,6 +45,12 @@ class Users {
   void connect(User& user, Millis timeout, std::function<void(Result<User*>)> then);
   /// The connected user who was active last; null: none.
   User* most_recent();
+  /// The directory's, narrowed to the key's.
+  Set<Role> roles_of(const User& user) const;
+  /// One of those, or a role that a local room lends the user.
+  bool may_act_as(const User& user, Role role) const;
+  /// True only at a demonstration's board.
+  bool has_login_links() const;
   /// @param only_centre Empty: any. Otherwise the result is null if the settings do not list it.
   std::unique_ptr<UserConnection> make_connection(const link::KeyPair& keys,
                                                   const std::string& only_centre = {}) const;

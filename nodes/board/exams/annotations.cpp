@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "messages/types/protocol/request_rank.hpp"
 #include "messages/workflow/actions.hpp"
 #include "messages/workflow/exam_name.hpp"
 #include "messages/workflow/order_view.hpp"
@@ -28,6 +29,7 @@ void annotate_row(const ExamAnnotator& asker, replies::ExamRow& row,
   row.allows = presentation::allowed_commands(situation, asker.roles);
   if (role != Role::none) {
     row.actions = presentation::valid_actions(situation);
+    row.call_warning = presentation::call_warning(row);
     row.unread = presentation::unread_count(row, role);
     row.alert = alert_name(details ? presentation::exam_alert(*details, role)
                                    : presentation::exam_alert(row, role));
@@ -38,7 +40,8 @@ void annotate_row(const ExamAnnotator& asker, replies::ExamRow& row,
       const bool is_deferred = std::ranges::any_of(row.waits, [&](const replies::WaitRow& wait) {
         return wait.deferred_until && wait.wait == name_of(task.task);
       });
-      task.alert = alert_name(is_deferred ? std::min(alert, presentation::Alert::notice) : alert);
+      const bool is_silent = is_deferred || row.idle_since;
+      task.alert = alert_name(is_silent ? std::min(alert, presentation::Alert::notice) : alert);
       task.may_close = may_close(role, task.owner);
     }
   }
@@ -66,6 +69,7 @@ void add_labels(replies::ExamDetail& exam) {
 
 void annotate_card(Json& json, const ExamCard& card) {
   if (card.in_progress) json["flags"].push_back(replies::in_progress_flag);
+  if (card.vital_cue != VitalCue::none) json["flags"].push_back(flag_name(card.vital_cue));
   json.erase("unacked");
   for (const Concern one : list_of(card.unacked)) json["unacked"].push_back(name_of(one));
   json["name"] = presentation::exam_name(card);
@@ -98,6 +102,8 @@ void EventAnnotator::annotate(Json& rows, const std::vector<Event>& events, bool
         event.state <= ExamState::needs_info || event.state == ExamState::held;
     if (!regulates || !is_regulated) continue;
     card["alert"] = name_of(presentation::request_alert(*event.card));
+    card["rank"] = static_cast<int>(request_rank(*event.card));
+    card["proposed_urgency"] = name_of(presentation::proposed_urgency(*event.card));
     card["protocols"] = replies::to_json(
         presentation::protocol_advice(directory, *event.card, presentation::risks_of(*event.card)));
   }

@@ -24,7 +24,7 @@ std::string type_fault(std::string_view key, const Json& value, Language languag
   if (key == "patient") {
     return value.is_object() ? "" : in_language(language, "expected an object", "objet attendu");
   }
-  if (key == "phoned" || key == "instead_of_ultrasound") {
+  if (key == "phoned" || key == "create_only" || key == "instead_of_ultrasound") {
     return value.is_boolean() ? "" : "true, false";
   }
   return value.is_structured() ? in_language(language, "expected text", "texte attendu") : "";

@@ -1,10 +1,8 @@
 #include "nodes/board/exams/locked_events.hpp"
 
-#include <initializer_list>
 #include <utility>
 
 namespace vigie::board {
-namespace {
 
 Json only_members(const Json& object, std::initializer_list<const char*> keys) {
   Json kept = Json::object();
@@ -13,6 +11,8 @@ Json only_members(const Json& object, std::initializer_list<const char*> keys) {
   }
   return kept;
 }
+
+namespace {
 
 Json locked_card(const Json& card) {
   Json kept = only_members(card, {"exam", "epoch", "state", "urgency", "alert", "establishment",

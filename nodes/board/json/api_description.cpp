@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "messages/support/misspelling.hpp"
 #include "messages/support/text.hpp"
-#include "nodes/board/json/spelling.hpp"
 
 namespace vigie::board {
 namespace {
@@ -101,7 +101,7 @@ class RequestCheck {
   /// Commands are stricter: ignoring `critical_result` would send a report without its alert.
   std::string field_meant(const Json& fields, const std::string& key) const {
     for (const auto& field : fields.items()) {
-      if (is_misspelling(key, field.key())) return field.key();
+      if (support::is_misspelling(key, field.key())) return field.key();
       if (is_command_ && key.starts_with(field.key() + '_')) return field.key();
     }
     return {};

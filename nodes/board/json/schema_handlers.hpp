@@ -181,13 +181,15 @@ class Bare final : public JsonCodec::Handler<capnp::Data> {
 };
 
 /// An exam's number; or {legal_entity, authority, number} of its hospital's order.
-class ExamRefHandler final : public JsonCodec::Handler<s::ExamRef> {
+template <class Ref>
+class ExamRefHandler final : public JsonCodec::Handler<Ref> {
  public:
   explicit ExamRefHandler(const Named<std::uint64_t>& exam) : exam_(exam) {}
-  void encode(const JsonCodec&, s::ExamRef::Reader input, JsonText::Builder out) const override {
+  void encode(const JsonCodec&, typename Ref::Reader input, JsonText::Builder out) const override {
     out.setString(exam_.to_(input.getId()).c_str());
   }
-  void decode(const JsonCodec&, JsonText::Reader input, s::ExamRef::Builder output) const override {
+  void decode(const JsonCodec&, JsonText::Reader input,
+              typename Ref::Builder output) const override {
     if (!input.isObject()) return output.setId(exam_.from_(text_in(input)));
     auto key = output.initKey();
     for (const auto field : input.getObject()) {

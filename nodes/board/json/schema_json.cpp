@@ -150,6 +150,7 @@ struct SchemaJson::Codec {
       json.addTypeHandler(kind, *enums.back());
     }
     json.addTypeHandler(exam_ref);
+    json.addTypeHandler(acked_exam);
     for (const auto& [id, one] : parts.structs) {
       for (const auto field : one.getFields()) handle(field);
     }
@@ -205,7 +206,8 @@ struct SchemaJson::Codec {
         return id->value;
       }};
   NamedList exams{exam};
-  ExamRefHandler exam_ref{exam};
+  ExamRefHandler<s::ExamRef> exam_ref{exam};
+  ExamRefHandler<s::AckCritical::Exam> acked_exam{exam};
   Named<std::int64_t> timestamp{[](std::int64_t at) { return support::iso_utc(UtcTime{at}); },
                                 [](const std::string& typed) -> std::int64_t {
                                   const auto at = support::parse_timestamp(typed);

@@ -187,8 +187,8 @@ void store_password(const LoginCall& call, const std::optional<EncryptedKey>& en
   known.account.key = *encrypted_key;
   known.account.wrong_codes.clear();
   known.account.editions.password = known.account.editions.password.next(utc_now());
-  call->service.change_credentials(*login, known,
-                                   [call](const auto& saved) { call->reply_saved(saved); });
+  call->service.lifecycle.change_credentials(
+      *login, known, [call](const auto& saved) { call->reply_saved(saved); });
 }
 
 }  // namespace

@@ -22,6 +22,21 @@ struct OpenedAccount {
   link::KeyPair keys;
 };
 
+void continue_after_password(const std::shared_ptr<LoginRequest>& call, Login& login,
+                             const Account& account) {
+  LoginService& service = call->service;
+  if (!account.needs_second_factor() && !service.second_factor.is_required()) {
+    service.lifecycle.complete(login, call->request, "password");
+    return call->reply(ok_answer());
+  }
+  service.record(login, call->request.from, "login", "second_factor", "password");
+  if (!account.has_second_factor() || call->text("code").empty()) {
+    return call->reply(service.second_factor.challenge(call->request, login));
+  }
+  call->request.headers["x-vigie-login"] = login.secret;
+  check_login_code(call, login);
+}
+
 /// One login, from the right password until a node has accepted one of the keys that it opens.
 class KeyTrial : public std::enable_shared_from_this<KeyTrial> {
  public:
@@ -103,22 +118,13 @@ class KeyTrial : public std::enable_shared_from_this<KeyTrial> {
     Login wanted{user.account, {}, {}};
     wanted.post = call_->text("post");
     wanted.credentials = account.editions;
-    Login* login = &service_.begin(call_->request, std::move(wanted));
+    Login* login = &service_.lifecycle.begin(call_->request, std::move(wanted));
     auto call = std::make_shared<LoginRequest>(*call_);
     call->reply = [first = call_, secret = login->secret](WebAnswer answer) {
-      first->service.send_secret(answer, first->request, secret);
+      first->service.requests.send_secret(answer, first->request, secret);
       first->reply(std::move(answer));
     };
-    if (!account.needs_second_factor() && !service_.requires_second_factor()) {
-      service_.complete(*login, call->request, "password");
-      return call->reply(ok_answer());
-    }
-    service_.record(*login, call->request.from, "login", "second_factor", "password");
-    if (!account.has_second_factor() || call->text("code").empty()) {
-      return call->reply(service_.second_factor_refusal(call->request, *login));
-    }
-    call->request.headers["x-vigie-login"] = login->secret;
-    check_login_code(call, *login);
+    continue_after_password(call, *login, account);
   }
 
   LoginCall call_;
@@ -157,34 +163,66 @@ void log_in_route(const LoginCall& call) {
   });
 }
 
+/// The new login's secret is in the reply only: the cookie stays valid during the second factor.
+void renew_route(const LoginCall& first) {
+  const Login* current = first->account_login();
+  if (!current) return;
+  check_own_password(first, *current, "login", [first](Login& proved) {
+    const KnownAccount* known = first->service.account_of(proved);
+    if (!known) return (void)first->account_login();
+    Login wanted{proved.person, {}, {}};
+    wanted.post = proved.post;
+    wanted.credentials = known->account.editions;
+    Login& login = first->service.lifecycle.begin(first->request, std::move(wanted));
+    auto call = std::make_shared<LoginRequest>(*first);
+    call->reply = [first, secret = login.secret](WebAnswer answer) {
+      Json body = Json::parse(answer.body);
+      body["login"] = secret;
+      answer.body = dumped(body);
+      first->reply(std::move(answer));
+    };
+    continue_after_password(call, login, known->account);
+  });
+}
+
+void finish_renewal_route(const LoginCall& call) {
+  const Login* login = call->account_login();
+  if (!login) return;
+  Json body = {{"code", "ok"}};
+  call->service.records.add_ticket(body, *login);
+  WebAnswer answer = good(body);
+  call->service.requests.send_secret(answer, call->request, login->secret);
+  call->reply(std::move(answer));
+}
+
 void resume_route(const LoginCall& call) {
-  call->service.resume(call->request, call->text("ticket"), call->reply);
+  call->service.resumed.resume(call->request, call->text("ticket"), call->reply);
 }
 
 void lock_route(const LoginCall& call) {
-  const Login* login = call->service.login(call->request);
+  const Login* login = call->service.requests.login(call->request);
   if (login && login->kind == LoginKind::password) {
-    call->service.set_locked(*login, true, call->request.from, "request");
+    call->service.lifecycle.set_locked(*login, true, call->request.from, "request");
   }
   call->reply(ok_answer());
 }
 
 void unlock_route(const LoginCall& call) {
-  const Login* login = call->service.login(call->request);
+  const Login* login = call->service.requests.login(call->request);
   if (!login) return (void)call->account_login();
   if (!call->service.account_of(*login)) return call->refuse_password("unlock", nullptr);
   check_own_password(call, *login, "unlock", [call](Login& proved) {
-    call->service.set_locked(proved, false, call->request.from, "password");
+    call->service.lifecycle.set_locked(proved, false, call->request.from, "password");
     call->reply(ok_answer());
   });
 }
 
 void log_out_route(const LoginCall& call) {
-  const Login* login = call->service.any_login(call->request);
+  const Login* login = call->service.requests.any_login(call->request);
   const std::string url = login ? login->provider_logout_url : "";
   WebAnswer answer = url.empty() ? ok_answer() : good({{"code", "ok"}, {"url", url}});
-  call->service.log_out(call->request);
-  call->service.send_secret(answer, call->request, {});
+  call->service.lifecycle.log_out(call->request);
+  call->service.requests.send_secret(answer, call->request, {});
   answer.headers.emplace_back("Clear-Site-Data", "\"cache\"");
   call->reply(std::move(answer));
 }
@@ -199,6 +237,8 @@ std::vector<OpenRoute> login_routes(LoginService& service) {
   };
   return {{"login", route(log_in_route)},
           {"second-factor", route(second_factor_route)},
+          {"renew", route(renew_route)},
+          {"renew/finish", route(finish_renewal_route)},
           {"resume", route(resume_route)},
           {"enrol", route(enrol_route)},
           {"reset", route(reset_route)},
@@ -209,10 +249,6 @@ std::vector<OpenRoute> login_routes(LoginService& service) {
           {"lock", route(lock_route)},
           {"unlock", route(unlock_route)},
           {"logout", route(log_out_route)}};
-}
-
-bool ignores_login(std::string_view path) {
-  return path == "login" || path == "enrol" || path == "reset" || path == "resume";
 }
 
 std::string LoginRequest::text(const char* key) const { return string_member(body, key); }
@@ -252,7 +288,7 @@ Login* LoginRequest::account_login() const {
     reply(std::move(why));
     return nullptr;
   }
-  Login* login = service.login(request);
+  Login* login = service.requests.login(request);
   if (service.account_of(*login)) return login;
   refuse(403, "unauthorised", "this login has no account: log in with a password",
          "cette connexion n'a pas de compte : connectez-vous avec un mot de passe");
@@ -282,7 +318,7 @@ void check_own_password(const LoginCall& call, const Login& login, std::string_v
   const auto done = [call, known, subject, event, then = std::move(then)](bool is_right) {
     call->service.checks().finish(subject, !is_right);
     if (!is_right) return call->refuse_password(event, &known);
-    Login* proved = call->service.login(call->request);
+    Login* proved = call->service.requests.login(call->request);
     if (!proved) return (void)call->account_login();
     then(*proved);
   };

@@ -17,8 +17,6 @@ struct OpenRoute {
   std::function<void(const WebRequest&, const Json& body, const Reply&)> handle;
 };
 std::vector<OpenRoute> login_routes(LoginService& service);
-/// Whether the route acts for the name or ticket in its body, whichever login the request has.
-bool ignores_login(std::string_view path);
 
 // The rest is shared by login_routes.cpp, account_routes.cpp and second_factor_routes.cpp.
 

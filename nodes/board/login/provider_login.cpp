@@ -18,15 +18,15 @@ WebAnswer no_pending_login(const WebRequest& request) {
 }  // namespace
 
 ProviderLogin::ProviderLogin(const settings::BoardSettings& settings, Loop& loop,
-                             LoginService& login_service, const DirectoryCache& names)
-    : login_service_(login_service), names_(names) {
+                             SecondFactor& second_factor, const DirectoryCache& names)
+    : second_factor_(second_factor), names_(names) {
   if (!settings.oidc) return;
   provider_.emplace(*settings.oidc, loop);
-  login_service_.offer_provider();
+  second_factor_.offer_provider();
 }
 
 std::optional<PendingLogin> ProviderLogin::admit(const WebRequest& request, const Reply& reply) {
-  auto login = login_service_.pending_login(request);
+  auto login = second_factor_.pending_login(request);
   if (!provider_) {
     reply(refusal(request, 404, "not_found", "this board has no identity provider",
                   "ce tableau n'a pas de fournisseur d'identité"));
@@ -61,7 +61,7 @@ void ProviderLogin::finish(const WebRequest& request, const Json& body, const Re
   const auto done = [this, id = login->id, request, reply](const Result<std::string>& logout_url) {
     busy_.erase(id);
     if (!logout_url) return reply(failure(id, request, logout_url.error()));
-    const bool is_in = login_service_.pass_provider(id, request, *logout_url);
+    const bool is_in = second_factor_.pass_provider(id, request, *logout_url);
     reply(is_in ? ok_answer() : no_pending_login(request));
   };
   auto attempt = attempts_.extract(login->id);
@@ -79,7 +79,7 @@ WebAnswer ProviderLogin::failure(const std::string& id, const WebRequest& reques
   const auto refuse = [&](int status, const char* code, const char* english, const char* french) {
     telemetry::log_warning("oidc_failed",
                            {{"client", request.from}, {"code", code}, {"why", error.what}});
-    login_service_.fail_provider(id, request, code);
+    second_factor_.fail_provider(id, request, code);
     return refusal(request, status, code, english, french);
   };
   if (error.code == Errc::unreachable) {
@@ -94,7 +94,7 @@ WebAnswer ProviderLogin::failure(const std::string& id, const WebRequest& reques
                   "This identity does not have the RPPS number that the directory has for you.",
                   "Cette identité ne porte pas le numéro RPPS que l'annuaire vous attribue.");
   }
-  if (error.what.starts_with("acr:")) {
+  if (error.code == Errc::not_eligible) {
     return refuse(403, "provider_refused",
                   "This board requires a stronger identification, such as your card.",
                   "Ce tableau exige une identification plus forte, par exemple votre carte.");

@@ -12,14 +12,14 @@
 
 #include "config/settings/board_file.hpp"
 #include "nodes/board/connection/directory_cache.hpp"
-#include "nodes/board/login/login_service.hpp"
+#include "nodes/board/login/second_factor.hpp"
 #include "nodes/board/oidc/provider.hpp"
 
 namespace vigie::board {
 
 class ProviderLogin {
  public:
-  ProviderLogin(const settings::BoardSettings& settings, Loop& loop, LoginService& login_service,
+  ProviderLogin(const settings::BoardSettings& settings, Loop& loop, SecondFactor& second_factor,
                 const DirectoryCache& names);
 
   /// Replies with the `url` to which the browser must go.
@@ -32,7 +32,7 @@ class ProviderLogin {
   std::optional<PendingLogin> admit(const WebRequest& request, const Reply& reply);
   WebAnswer failure(const std::string& id, const WebRequest& request, const Error& error);
 
-  LoginService& login_service_;
+  SecondFactor& second_factor_;
   const DirectoryCache& names_;
   std::map<std::string, OidcAttempt> attempts_;  ///< the latest of each pending login, by its id
   std::set<std::string> busy_;                   ///< the logins that wait for the provider

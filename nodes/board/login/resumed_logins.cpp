@@ -1,15 +1,14 @@
-// Logins that outlive one board's process: issuing tickets, resuming from a ticket or from the
-// board's disk, and the marks by which a lock or a logout reaches every copy of a login.
+#include "nodes/board/login/resumed_logins.hpp"
+
 #include <algorithm>
 #include <utility>
 
 #include "nodes/board/json/timestamps.hpp"
-#include "nodes/board/login/login_routes.hpp"
 
 namespace vigie::board {
 namespace {
 
-constexpr Millis resume_timeout{5'000}, store_timeout{2'000}, check_interval{10};
+constexpr Millis resume_timeout{5'000};
 
 WebAnswer undecided_refusal(const WebRequest& request) {
   return refusal(request, 503, "unreachable",
@@ -20,112 +19,56 @@ WebAnswer undecided_refusal(const WebRequest& request) {
 
 }  // namespace
 
-void LoginService::wait_for(std::function<bool()> is_done, Millis timeout,
-                            std::function<void()> then) {
-  if (timeout <= 0_ms || is_done()) return then();
-  timeouts_.start(check_interval, [this, is_done, then, end = client::boot_now() + timeout] {
-    wait_for(is_done, end - client::boot_now(), then);
-  });
-}
-
-// Tickets, files and marks.
-
-Ticket LoginService::ticket_of(const Login& login) {
-  const User& user = *user_of(login);
-  // Rounded down, so that passing a ticket back and forth cannot postpone the idle lock.
-  const UtcTime active_at = utc_now() - (client::boot_now() - login.active) - 2_ms;
-  return {user.keys, user.name, login, login.is_locked ? UtcTime{} : active_at, locked_at(login)};
-}
-
-void LoginService::add_ticket(Json& reply, const Login& login) {
-  if (login.has_ticket()) reply["ticket"] = tickets_->encrypt(ticket_of(login));
-}
-
-UtcTime LoginService::locked_at(const Login& login) {
-  return sync_.marks().find(user_of(login)->keys.public_key, MarkKind::login, lock_mark(login));
-}
-
-void LoginService::add_mark(const Ticket& ticket, Mark mark) {
-  const UtcTime at = std::max({utc_now(), ticket.login.begun_at, ticket.login.unlocked_at});
-  sync_.marks().add(ticket.keys.public_key, MarkKind::login, mark, at);
-  sync_.save_marks();
-}
-
-void LoginService::save_logins() {
-  logins_.for_each([this](Login& login) {
-    const bool is_saved =
-        login.saved_active && login.active - *login.saved_active < login.lock_after / 10;
-    if (is_saved || !login.has_ticket()) return;
-    login.saved_active = login.active;
-    saved_.put(hash_name(login.secret), encrypt_saved_login(ticket_of(login), login.secret));
-  });
-  saved_.flush();
-}
-
-void LoginService::expire_records() {
-  if (client::boot_now() < expiry_due_) return;
-  expiry_due_ = client::boot_now() + 10_min;
-  sync_.marks().expire(utc_now());
-  // Without its key the board sets no marks, so saved logins could outlive their logout.
-  for (const auto& [name, saved] : RecordFolder::Records(saved_.records())) {
-    if (!tickets_ || saved_login_until(saved) <= utc_now()) saved_.put(name, {});
-  }
-}
-
-Reply LoginService::once_stored(Reply reply) {
-  if (!tickets_) return reply;
-  return [this, reply](const WebAnswer& answer) {
-    save_logins();
-    wait_for([this] { return !saved_.is_writing() && !sync_.is_saving_marks(); }, store_timeout,
-             [reply, answer] { reply(answer); });
-  };
-}
-
-// Resuming.
-
-std::string LoginService::cause_against(const Ticket& ticket) {
+std::string ResumedLogins::cause_against_ticket(const Ticket& ticket) {
   // It has no second factor and never locks, so only a demonstration's board accepts it.
-  if (ticket.login.kind == LoginKind::link && !has_login_links()) return "bad_ticket";
-  return ticket.until() <= utc_now() ? "expired"
-                                     : cause_against(ticket.login, ticket.keys.public_key);
+  if (ticket.login.kind == LoginKind::link && !context_.users().has_login_links())
+    return "bad_ticket";
+  if (ticket.until() <= utc_now()) return "expired";
+  return lifecycle_.cause_against(ticket.login, ticket.keys.public_key);
 }
 
-User& LoginService::open_user(const Ticket& ticket) {
+User& ResumedLogins::open_user(const Ticket& ticket) {
   const std::string link_name = ticket.login.kind == LoginKind::link ? ticket.name : "";
-  User& user =
-      users_.open(link::to_z85(ticket.keys.public_key) + link_name, ticket.name, ticket.keys);
+  User& user = context_.users().open(link::to_z85(ticket.keys.public_key) + link_name, ticket.name,
+                                     ticket.keys);
   user.connection->set_post(ticket.login.post);
   if (!user.connection->client()) user.connection->connect(resume_timeout, [](const auto&) {});
   return user;
 }
 
-void LoginService::check_ticket(const std::function<std::optional<Ticket>()>& open,
-                                const OnVerdict& then) {
+void ResumedLogins::check_ticket(const std::function<std::optional<Ticket>()>& open,
+                                 const OnVerdict& then) {
   // Connects now, so that the board's connection and the user's skip a silent node together.
-  if (const auto early = open(); early && cause_against(*early).empty()) open_user(*early);
-  const auto is_fresh = [this, sent = sync_.queries_sent()] { return sync_.queries_read() > sent; };
+  if (const auto early = open(); early && cause_against_ticket(*early).empty()) open_user(*early);
+  const auto is_fresh = [this, sent = context_.sync().queries_sent()] {
+    return context_.sync().queries_read() > sent;
+  };
   const auto is_settled = [this, is_fresh] {
-    if (is_fresh() || sync_.is_refused()) return true;
-    sync_.query();
+    if (is_fresh() || context_.sync().is_refused()) return true;
+    context_.sync().query();
     return false;
   };
-  wait_for(is_settled, resume_timeout, [this, is_fresh, open, then] {
+  context_.wait_for(is_settled, resume_timeout, [this, is_fresh, open, then] {
     const auto ticket = open();
-    if (!ticket) return then(nullptr, is_fresh() && sync_.stores_marks() ? "bad_ticket" : "");
-    const std::string cause = cause_against(*ticket);
-    const bool can_decide = is_fresh() && (ticket->login.kind == LoginKind::link ||
-                                           accounts_.find(ticket->keys.public_key));
-    if (!cause.empty() || !can_decide) return then(nullptr, cause);
-    users_.connect(open_user(*ticket), resume_timeout, [this, ticket, then](Result<User*> user) {
-      const bool is_refused = !user && user.error().reason.why == Why::key_revoked;
-      const std::string late_cause = is_refused ? "key_revoked" : cause_against(*ticket);
-      then(user && late_cause.empty() ? &*ticket : nullptr, late_cause);
-    });
+    if (!ticket)
+      return then(nullptr, is_fresh() && context_.sync().stores_marks() ? "bad_ticket" : "");
+    const std::string cause = cause_against_ticket(*ticket);
+    if (!cause.empty()) return then(nullptr, cause);
+    if (!is_fresh()) return then(nullptr, "");  // a logout at another board may be unknown
+    const bool lacks_account =
+        ticket->login.kind != LoginKind::link && !context_.accounts().find(ticket->keys.public_key);
+    if (lacks_account) return then(nullptr, "");  // its password may have changed
+    context_.users().connect(
+        open_user(*ticket), resume_timeout, [this, ticket, then](Result<User*> user) {
+          const bool is_refused = !user && user.error().reason.why == Why::key_revoked;
+          const std::string late_cause = is_refused ? "key_revoked" : cause_against_ticket(*ticket);
+          then(user && late_cause.empty() ? &*ticket : nullptr, late_cause);
+        });
   });
 }
 
-Login& LoginService::adopt(const Ticket& ticket, const std::string& secret,
-                           const WebRequest& request, std::string_view method) {
+Login& ResumedLogins::adopt(const Ticket& ticket, const std::string& secret,
+                            const WebRequest& request, std::string_view method) {
   const BootTime now = client::boot_now();
   const auto local = [now, utc = utc_now()](UtcTime at) { return now - std::max(utc - at, 0_ms); };
   Login copy = ticket.login;
@@ -136,17 +79,18 @@ Login& LoginService::adopt(const Ticket& ticket, const std::string& secret,
   copy.active = local(ticket.active_at);
   if (!logins_.find(cookie_key(secret), now)) {
     ++resume_count_;
-    record(copy, request.from, "login", "ok", method);
+    context_.record(copy, request.from, "login", "ok", method);
   }
-  sync_.marks().add(ticket.keys.public_key, MarkKind::login, lock_mark(copy), ticket.locked_at);
-  sync_.save_marks();
-  notify();
-  return logins_.merge(cookie_key(secret), copy, locked_at(copy), now);
+  context_.sync().marks().add(ticket.keys.public_key, MarkKind::login, lock_mark(copy),
+                              ticket.locked_at);
+  context_.sync().save_marks();
+  lifecycle_.notify();
+  return logins_.merge(cookie_key(secret), copy, records_.locked_at(copy), now);
 }
 
-void LoginService::resume(const WebRequest& request, const std::string& text, const Reply& reply) {
-  if (!tickets_) return reply(log_in_refusal(request, "bad_ticket"));
-  const auto open = [this, text] { return tickets_->open(text); };
+void ResumedLogins::resume(const WebRequest& request, const std::string& text, const Reply& reply) {
+  if (!records_.tickets()) return reply(log_in_refusal(request, "bad_ticket"));
+  const auto open = [this, text] { return records_.tickets()->open(text); };
   check_ticket(open, [this, request, reply, open](const Ticket* ticket, const std::string& cause) {
     if (ticket) return reply(finish_resume(request, *ticket));
     if (cause.empty()) return reply(undecided_refusal(request));
@@ -154,59 +98,60 @@ void LoginService::resume(const WebRequest& request, const std::string& text, co
     if (client::boot_now() >= refusal_record_due_) {
       refusal_record_due_ = client::boot_now() + 1_s;
       const auto refused = open();
-      const KnownAccount* known = refused ? accounts_.find(refused->keys.public_key) : nullptr;
-      audit_.record({"login", cause, request.from, known ? known->person : PersonId{},
-                     known ? known->key_id : KeyId{}, "resume"});
+      const KnownAccount* known =
+          refused ? context_.accounts().find(refused->keys.public_key) : nullptr;
+      context_.audit().record({"login", cause, request.from, known ? known->person : PersonId{},
+                               known ? known->key_id : KeyId{}, "resume"});
     }
     reply(log_in_refusal(request, cause));
   });
 }
 
-WebAnswer LoginService::finish_resume(const WebRequest& request, const Ticket& ticket) {
+WebAnswer ResumedLogins::finish_resume(const WebRequest& request, const Ticket& ticket) {
   // Two people have logged in on this browser, at different boards. The later login stays.
-  const Login* other = any_login(request);
-  if (other && user_of(*other)->keys != ticket.keys) {
+  const Login* other = requests_.any_login(request);
+  if (other && context_.user_of(*other)->keys != ticket.keys) {
     if (other->begun_at > ticket.login.begun_at) {
-      add_mark(ticket, logout_mark(ticket.login));
+      records_.add_mark(ticket, logout_mark(ticket.login));
       return log_in_refusal(request, "other_person");
     }
-    end_browser(*std::exchange(other, nullptr), "other_person");
+    lifecycle_.end_browser(*std::exchange(other, nullptr), "other_person");
   }
-  const Login& login = adopt(ticket, tickets_->secret_of(ticket), request, "resume");
+  const Login& login = adopt(ticket, records_.tickets()->secret_of(ticket), request, "resume");
   WebAnswer answer = good({{"code", "ok"},
                            {"login", login.secret},
                            {"locked", login.is_locked},
-                           {"site", settings_.site}});
-  if (!other || other->browser != login.browser) send_secret(answer, request, login.secret);
+                           {"site", context_.settings().site}});
+  const bool keeps_cookie =
+      other && other->browser == login.browser && other->begun_at >= login.begun_at;
+  if (!keeps_cookie) requests_.send_secret(answer, request, login.secret);
   return answer;
 }
 
-std::optional<Ticket> LoginService::saved_login(const WebRequest& request) const {
-  const std::string secret = secret_in(request);
-  const auto saved = saved_.records().find(hash_name(secret));
-  if (!tickets_ || saved == saved_.records().end()) return std::nullopt;
-  return open_saved_login(saved->second, secret);
+bool ResumedLogins::is_board_key_refused() const {
+  if (context_.sync().is_refused()) return true;
+  // Nodes do not answer a key that they do not know, while they do answer a user's.
+  return context_.sync().queries_read() == 0 && context_.users().most_recent();
 }
 
-void LoginService::restore(const WebRequest& request, const Reply& refuse,
-                           const std::function<void()>& then) {
-  const auto saved = any_login(request) ? std::nullopt : saved_login(request);
+void ResumedLogins::restore(const WebRequest& request, const Reply& refuse,
+                            const std::function<void()>& then) {
+  const auto saved = requests_.any_login(request) ? std::nullopt : records_.saved_login(request);
   if (!saved) return then();
   const std::string path = request.path.substr(request.path.rfind('/') + 1);
   const bool needs_no_login =
       request.method == "POST" && (path == "logout" || path == "lock" || ignores_login(path));
   const auto decide = [=, this](const Ticket* ticket, const std::string& cause) {
-    const std::string secret = secret_in(request);
+    const std::string secret = requests_.secret_in(request);
     if (ticket) {
       adopt(*ticket, secret, request, "restart");
     } else if (!cause.empty()) {
       logins_.note_end(cookie_key(secret), cause, client::boot_now());
-      saved_.put(hash_name(secret), {});
+      records_.remove_saved(secret);
     } else if (needs_no_login) {  // these must work, and hold, without a node
-      if (path == "lock") add_mark(*saved, lock_mark(saved->login));
-      if (path == "logout") add_mark(*saved, logout_mark(saved->login));
-    } else if (!sync_.is_refused() && (sync_.queries_read() > 0 || !users_.most_recent())) {
-      // If the nodes turn only the board's own key away, 401 leads to a login by password.
+      if (path == "lock") records_.add_mark(*saved, lock_mark(saved->login));
+      if (path == "logout") records_.add_mark(*saved, logout_mark(saved->login));
+    } else if (!is_board_key_refused()) {  // otherwise, 401 leads to a login by password
       return refuse(undecided_refusal(request));
     }
     then();

@@ -1,8 +1,7 @@
-// The second factor: TOTP, recovery codes, and the result of OpenID Connect.
+// The routes that set up and check TOTP and recovery codes.
 #include <string>
 #include <utility>
 
-#include "nodes/board/http/proxy.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/login/login_routes.hpp"
 #include "nodes/board/oidc/qr_code.hpp"
@@ -14,7 +13,7 @@ namespace {
 /// The pending login that may set up TOTP, or else the full one. Null: the request was refused.
 /// An account that has a factor must pass it first, or the password alone would replace it.
 Login* totp_setup_login(const LoginCall& call) {
-  Login* login = call->service.any_login(call->request);
+  Login* login = call->service.requests.any_login(call->request);
   const KnownAccount* known = login ? call->service.account_of(*login) : nullptr;
   if (known && login->is_pending && !known->account.has_second_factor()) return login;
   return call->account_login();
@@ -72,7 +71,7 @@ void use_code(const LoginCall& call, KnownAccount known, bool is_recovery) {
   known.account.wrong_codes.clear();
   call->service.sync().save(known, [call, claim, is_recovery](const AccountSync::Saved&) {
     LoginService& service = call->service;
-    Login* login = service.any_login(call->request);
+    Login* login = service.requests.any_login(call->request);
     if (!login) return (void)call->account_login();
     const Account& account = service.account_of(*login)->account;
     if (is_recovery && account.recovery.claim != claim) return refuse_recovery_code(call, *login);
@@ -80,7 +79,7 @@ void use_code(const LoginCall& call, KnownAccount known, bool is_recovery) {
       return refuse_code(call, *login, "login", true);
     service.checks().forgive(code_subject(*login));
     login->used_recovery_code = is_recovery;
-    service.complete(*login, call->request, is_recovery ? "recovery_code" : "totp");
+    service.lifecycle.complete(*login, call->request, is_recovery ? "recovery_code" : "totp");
     call->reply(ok_answer());
   });
 }
@@ -113,7 +112,7 @@ void verify_login_code(const LoginCall& call, const Login& login) {
 void issue_recovery_codes(const LoginCall& call, Login& login, KnownAccount known) {
   const Json codes = {{"recovery_codes", renew_recovery_codes(known.account, utc_now())}};
   login.used_recovery_code = false;
-  call->service.change_credentials(
+  call->service.lifecycle.change_credentials(
       login, known, [call, codes](const auto& saved) { call->reply_saved(saved, codes); });
 }
 
@@ -142,7 +141,7 @@ void verify_new_totp(const LoginCall& call, const std::string& subject) {
   account.editions.totp = account.editions.totp.next(utc_now());
   if (*step > account.used.step) account.used = {*step, generate_token(8)};
   service.record(*login, call->request.from, "second_factor", "ok", "totp");
-  if (login->is_pending) service.complete(*login, call->request, "totp");
+  if (login->is_pending) service.lifecycle.complete(*login, call->request, "totp");
   account.wrong_codes.clear();
   issue_recovery_codes(call, *login, known);
 }
@@ -152,7 +151,7 @@ void verify_new_totp(const LoginCall& call, const std::string& subject) {
 void check_login_code(const LoginCall& call, const Login& login) {
   const std::string subject = code_subject(login);
   call->in_turn(subject, [call, subject] {
-    if (const Login* current = call->service.any_login(call->request)) {
+    if (const Login* current = call->service.requests.any_login(call->request)) {
       return verify_login_code(call, *current);
     }
     call->service.checks().finish(subject, false);
@@ -161,7 +160,7 @@ void check_login_code(const LoginCall& call, const Login& login) {
 }
 
 void second_factor_route(const LoginCall& call) {
-  const Login* login = call->service.any_login(call->request);
+  const Login* login = call->service.requests.any_login(call->request);
   if (login && login->is_pending) return check_login_code(call, *login);
   if (call->account_login()) call->reply(ok_answer());
 }
@@ -197,64 +196,6 @@ void recovery_codes_route(const LoginCall& call) {
     call->service.record(proved, call->request.from, "second_factor", "ok", "recovery_codes");
     issue_recovery_codes(call, proved, *call->service.account_of(proved));
   });
-}
-
-bool LoginService::requires_second_factor() const {
-  return directory().rules.second_factor || sync_.requires_second_factor();
-}
-
-WebAnswer LoginService::second_factor_refusal(const WebRequest& request, const Login& login) {
-  const Account& account = account_of(login)->account;
-  const Person* person = directory().person(user_of(login)->person);
-  Json more = {{"methods", Json::array()}, {"setup", !account.has_second_factor()}};
-  more["recovery"] = !account.recovery.unused.empty();
-  if (!account.totp.empty()) more["methods"].push_back("totp");
-  // The provider redirects to this board's own page, which needs the cookie.
-  if (has_provider_ && person && !person->rpps.empty() && !is_other_board(request, settings_)) {
-    more["methods"].push_back("oidc");
-    more["provider"] = settings_.oidc->name;
-  }
-  if (!account.has_second_factor()) {
-    return refusal(request, 401, "second_factor",
-                   "a second factor is required: set one up with POST /api/v1/totp",
-                   "un second facteur est obligatoire : configurez-en un", more);
-  }
-  if (more["methods"].empty() && account.recovery.unused.empty()) {
-    return refusal(request, 401, "second_factor",
-                   "this board cannot check your professional card: use another centre's board, "
-                   "or ask for a reset",
-                   "ce tableau ne peut pas vérifier votre carte professionnelle : utilisez celui "
-                   "d'un autre centre, ou demandez la réinitialisation de votre second facteur",
-                   more);
-  }
-  return refusal(request, 401, "second_factor",
-                 "the second factor is missing: POST /api/v1/second-factor",
-                 "confirmez la connexion avec votre second facteur", more);
-}
-
-std::optional<PendingLogin> LoginService::pending_login(const WebRequest& request) {
-  const Login* login = any_login(request);
-  if (!login || !login->is_pending) return std::nullopt;
-  return PendingLogin{login->id, user_of(*login)->person};
-}
-
-bool LoginService::pass_provider(const std::string& id, const WebRequest& request,
-                                 std::string logout_url) {
-  Login* login = logins_.with_id(id, client::boot_now());
-  if (!login || !login->is_pending) return false;
-  KnownAccount known = *account_of(*login);
-  known.account.uses_provider = true;
-  if (known.account.wrong_codes.count > 0) known.account.wrong_codes.clear();
-  sync_.save(known);
-  login->provider_logout_url = std::move(logout_url);
-  complete(*login, request, "oidc");
-  return true;
-}
-
-void LoginService::fail_provider(const std::string& id, const WebRequest& request,
-                                 std::string_view why) {
-  const Login* login = logins_.with_id(id, client::boot_now());
-  record(login ? *login : Login{}, request.from, "login", "provider_refused", why);
 }
 
 }  // namespace vigie::board

@@ -171,7 +171,8 @@ Result<void> check_claims(const Json& claims, const settings::OidcSettings& sett
   }
   if (const auto current = check_times(claims, expected.begun, now); !current) return current;
   if (string_member(claims, "sub").empty()) return token_refusal("sub: missing");
-  if (!reaches_level(claims, settings)) return token_refusal("acr: below " + settings.acr);
+  if (!reaches_level(claims, settings))
+    return Error{Errc::not_eligible, "acr: below " + settings.acr};
   return {};
 }
 

@@ -28,7 +28,8 @@ struct ExpectedClaims {
   UtcTime begun;  ///< the person must have authenticated since
 };
 
-/// @errors unauthorised: `what` begins with the claim at fault.
+/// @errors not_eligible: the assurance level is too low. unauthorised: any other refusal. `what`
+///   begins with the claim at fault.
 Result<void> check_claims(const Json& claims, const settings::OidcSettings& settings,
                           const ExpectedClaims& expected, UtcTime now);
 

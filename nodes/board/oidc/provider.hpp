@@ -42,8 +42,9 @@ class OidcProvider {
   /// Redeems the code and checks the ID token. The result is the address at which the browser later
   /// ends the provider's session, or empty.
   /// @param rpps The person's 11 digits in the directory.
-  /// @errors unknown_person: the token is valid, but not for `rpps`. unauthorised: any other
-  ///   refusal. unreachable: as for begin(), or the client secret cannot be read.
+  /// @errors unknown_person: the token is valid, but not for `rpps`. not_eligible: its assurance
+  ///   level is too low. unauthorised: any other refusal. unreachable: as for begin(), or the
+  ///   client secret cannot be read.
   void finish(OidcAttempt attempt, OidcResponse response, std::string rpps,
               std::function<void(Result<std::string>)> done);
 

@@ -1,10 +1,7 @@
 // POST audit, for auditors. Each node checks the role again, and records the query.
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <functional>
 #include <map>
 #include <memory>
@@ -14,11 +11,10 @@
 #include <vector>
 
 #include "actors/core/room/rules/confinement.hpp"
-#include "messages/support/text.hpp"
 #include "messages/support/timestamps.hpp"
 #include "messages/types/exam_number.hpp"
-#include "nodes/audit/pages.hpp"
 #include "nodes/audit/record.hpp"
+#include "nodes/audit/search.hpp"
 #include "nodes/board/connection/users.hpp"
 #include "nodes/board/exams/form.hpp"
 #include "nodes/board/json/audit_labels.hpp"
@@ -28,106 +24,15 @@
 namespace vigie::board {
 namespace {
 
-// Collects one centre's audit lines for one reply of POST audit. Pure: the caller fetches the
-// pages.
-//
-// A node returns its trail oldest first, in pages that begin at a cursor. A reply may end within a
-// page, so a position is a cursor and the number of that page's lines that were already returned.
-
-struct TrailPosition {
-  SiteId site;
-  audit::Cursor cursor;
-  std::uint64_t skipped = 0;
-  bool operator==(const TrailPosition&) const = default;
-};
-
-class TrailReader {
- public:
-  struct Line {
-    std::string time, text;
-    TrailPosition position;
-  };
-
-  /// @param kind Empty: all but the trail's own bookkeeping. @param wanted The number of lines.
-  TrailReader(TrailPosition start, std::string kind, std::size_t wanted)
-      : next_(start), kind_(std::move(kind)), wanted_(wanted) {}
-
-  bool needs_page() const { return !is_last_ && problem_.empty() && lines.size() <= wanted_; }
-  const audit::Cursor& cursor() const { return next_.cursor; }
-  void take(const audit::Page& page);
-  void fail(std::string problem) { problem_ = std::move(problem); }
-
-  /// Why lines may be missing, as the API names it; empty: none are.
-  std::string problem() const { return problem_.empty() && has_damage_ ? "damaged" : problem_; }
-  /// Where the first line of `lines`, or else the unread part, begins. Nothing: there is no more.
-  std::optional<TrailPosition> rest() const;
-
-  std::deque<Line> lines;
-
- private:
-  TrailPosition next_;
-  std::string kind_, problem_;
-  std::size_t wanted_;
-  bool is_last_ = false, has_damage_ = false;
-};
-
-/// The API's `page`: "SITE.FILE.OFFSET.SKIPPED" for each centre that has more lines, joined by '-'.
-std::string page_text(const std::vector<TrailPosition>& positions) {
-  std::string text;
-  for (const TrailPosition& at : positions) {
-    text += fmt::format("{}{}.{}.{}.{}", text.empty() ? "" : "-", at.site.value, at.cursor.file,
-                        at.cursor.offset, at.skipped);
-  }
-  return text;
-}
-
-/// Nothing: `text` is not of that form.
-std::optional<std::vector<TrailPosition>> positions_in(const std::string& text) {
-  std::vector<std::uint64_t> numbers;
-  for (const std::string& part : support::split(text, ".-")) {
-    const auto number = audit::number_in(part);
-    if (!number) return std::nullopt;
-    numbers.push_back(*number);
-  }
-  std::vector<TrailPosition> positions;
-  for (std::size_t i = 0; i + 4 <= numbers.size(); i += 4) {
-    positions.push_back({SiteId{static_cast<SiteId::rep>(numbers[i])},
-                         {numbers[i + 1], numbers[i + 2]},
-                         numbers[i + 3]});
-  }
-  return page_text(positions) == text ? std::optional(positions) : std::nullopt;
-}
-
-void TrailReader::take(const audit::Page& page) {
-  if (!page.is_last && audit::cursor_after(page) == next_.cursor) return fail("unreadable");
-  has_damage_ = has_damage_ || page.damaged > 0;
-  for (std::uint64_t i = next_.skipped; i < page.lines.size(); ++i) {
-    const auto line = audit::parse_line(page.lines[i]);
-    if (!line) continue;
-    const bool is_wanted =
-        kind_.empty() ? line->kind != "witness" && line->kind != "trail" : line->kind == kind_;
-    if (is_wanted)
-      lines.push_back({std::string(line->time), page.lines[i], {next_.site, next_.cursor, i}});
-  }
-  next_ = {next_.site, audit::cursor_after(page), 0};
-  is_last_ = page.is_last;
-}
-
-std::optional<TrailPosition> TrailReader::rest() const {
-  if (!lines.empty()) return lines.front().position;
-  return is_last_ ? std::nullopt : std::optional(next_);
-}
-
-// One query of the audit trail. Each node has a trail of its own, so the query connects to every
-// centre under the auditor's key, and merges their lines.
-
 struct AuditCriteria {
   audit::PageRequest filters;
-  std::string kind;
+  std::string kind;  ///< empty: all but the trail's own bookkeeping
   std::size_t size = 100;
-  std::vector<TrailPosition> page;  ///< empty: the start of every trail
+  std::string page;  ///< a bookmark of audit::Search; empty: the first page
 };
 
+/// One query of the audit trail. Each node has a trail of its own, so the query connects to every
+/// centre under the auditor's key.
 class AuditQuery {
  public:
   /// Starts the query. `done` runs once, from the event loop, and may destroy this object.
@@ -135,36 +40,37 @@ class AuditQuery {
              std::shared_ptr<const Directory> directory, AuditCriteria criteria,
              std::function<void()> done);
 
-  /// `records`, `next` and `missing`. Once, after `done`.
+  /// Once, after `done`.
   Json take_reply(Language language);
 
  private:
   struct Centre {
-    std::string name;
-    TrailPosition start;
-    std::unique_ptr<UserConnection> connection;  ///< null: board.toml does not list it
-    std::optional<TrailReader> reader;
-    std::string problem;
+    std::unique_ptr<UserConnection> connection;
     bool is_busy = false;
   };
-  void begin_pass();
-  void ask(Centre& centre);
-  void end_pass_when_idle();
-  void resolve_order();
+  void begin_search();
+  void advance_soon();
+  void advance();
+  bool is_reply_due() const;
+  void ask(SiteId site, const audit::PageRequest& request);
+  void take(SiteId site, const Result<audit::Page>& page);
+  std::string problem_of(const Site& site) const;
 
   Loop& loop_;
   std::shared_ptr<const Directory> directory_;
   AuditCriteria criteria_;
   std::function<void()> done_;
-  std::vector<Centre> centres_;
-  bool is_resolving_order_;  ///< the first pass finds the exams that had the order number
-  BootTime deadline_;
-  Waiting ending_;
+  std::map<SiteId, Centre> centres_;  ///< the members that board.toml lists
+  audit::Search search_{{}, {}};
+  std::vector<audit::FoundLine> found_;
+  BootTime began_ = client::boot_now();
+  Waiting advancing_;
 };
 
 constexpr Millis audit_connect_timeout{3'000};
-constexpr Millis audit_pass_timeout{15'000};  ///< then the reply has what was found, and `next`
-constexpr std::size_t audit_size_max = 1'000, order_lines_max = 20'000;
+constexpr Millis audit_timeout{15'000};        ///< then the reply has what was found, and `next`
+constexpr Millis audit_newest_timeout{1'000};  ///< the same, once recent lines were found
+constexpr std::size_t audit_size_max = 1'000;
 
 bool is_audit_kind(const std::string& name) {
   for (int kind = 0; kind <= static_cast<int>(AuditKind::trail); ++kind) {
@@ -190,9 +96,7 @@ Result<void> read_text_criterion(const std::string& key, const std::string& text
     if (!is_audit_kind(text)) return field_error(key, "no such kind");
     criteria.kind = text;
   } else if (key == "page") {
-    auto positions = positions_in(text);
-    if (!positions) return field_error(key, "must be `next` of the previous reply");
-    criteria.page = std::move(*positions);
+    criteria.page = text;
   } else {
     const auto at = support::parse_timestamp(text);
     if (!at || at->value < 0)
@@ -212,9 +116,10 @@ Result<AuditCriteria> audit_criteria_in(const Json& body, const Directory& direc
     if (key == "person_id") {
       criteria.filters.person = PersonId{id_in(value)};
       if (!criteria.filters.person) return field_error(key, "must be a person's id");
-    } else if (key == "with_reason") {
+    } else if (key == "with_reason" || key == "newest_first") {
       if (!value.is_boolean()) return field_error(key, "must be true or false");
-      criteria.filters.with_reason = value.get<bool>();
+      (key == "with_reason" ? criteria.filters.with_reason : criteria.filters.newest_first) =
+          value.get<bool>();
     } else if (key == "size") {
       criteria.size = id_in(value);
       if (criteria.size < 1 || criteria.size > audit_size_max)
@@ -231,6 +136,8 @@ Result<AuditCriteria> audit_criteria_in(const Json& body, const Directory& direc
     return field_error("until", "must be after `from`");
   if (!filters.exams.empty() && !filters.order.empty())
     return field_error("order", "give either `exam` or `order`");
+  if (!audit::Search(filters, {}).resume(criteria.page))
+    return field_error("page", "must be `next` of the previous reply");
   return criteria;
 }
 
@@ -240,126 +147,108 @@ AuditQuery::AuditQuery(Loop& loop, const Users& users, const link::KeyPair& keys
     : loop_(loop),
       directory_(std::move(directory)),
       criteria_(std::move(criteria)),
-      done_(std::move(done)),
-      is_resolving_order_(!criteria_.filters.order.empty()) {
+      done_(std::move(done)) {
   for (const Site& site : directory_->sites) {
-    Centre& centre = centres_.emplace_back();
-    centre.name = site.name;
-    centre.start.site = site.id;
-    if (site.membership != Membership::removed)
-      centre.connection = users.make_connection(keys, site.name);
-    if (!centre.connection)
-      centre.problem = site.membership == Membership::removed ? "removed" : "not_listed";
+    if (site.membership == Membership::removed) continue;
+    auto connection = users.make_connection(keys, site.name);
+    if (connection) centres_[site.id].connection = std::move(connection);
   }
-  begin_pass();
+  begin_search();
 }
 
-void AuditQuery::begin_pass() {
-  deadline_ = client::boot_now() + audit_pass_timeout;
-  for (Centre& centre : centres_) {
-    centre.reader.reset();
-    const auto& page = criteria_.page;
-    const auto at = std::ranges::find(page, centre.start.site, &TrailPosition::site);
-    const bool is_resumed = !is_resolving_order_ && !page.empty();
-    if (!centre.connection || centre.problem == "unreachable" || (is_resumed && at == page.end()))
-      continue;
-    centre.reader.emplace(is_resumed ? *at : centre.start,
-                          is_resolving_order_ ? "" : criteria_.kind,
-                          is_resolving_order_ ? order_lines_max : criteria_.size);
-    centre.is_busy = true;
-    centre.connection->connect(audit_connect_timeout,
-                               [this, &centre](const Result<PersonId>& connected) {
-                                 if (!connected) centre.reader->fail("unreachable");
-                                 ask(centre);
-                               });
-  }
-  end_pass_when_idle();
-}
-
-void AuditQuery::ask(Centre& centre) {
-  if (!centre.reader->needs_page() || client::boot_now() >= deadline_) {
-    centre.is_busy = false;
-    return end_pass_when_idle();
-  }
-  audit::PageRequest request = criteria_.filters;
-  request.cursor = centre.reader->cursor();
-  centre.connection->ask(QueryKind::audit, audit::to_json(request),
-                         [this, &centre](const QueryReply& reply) {
-                           if (reply.code != Errc::ok) {
-                             centre.reader->fail(reply.code == Errc::unknown_command ? "no_trail"
-                                                 : reply.code == Errc::unauthorised  ? "refused"
-                                                 : client::is_temporary(reply.code) ? "unreachable"
-                                                                                    : "unreadable");
-                           } else if (const auto page = audit::parse_page(reply.json)) {
-                             centre.reader->take(*page);
-                           } else {
-                             centre.reader->fail("unreadable");
-                           }
-                           ask(centre);
-                         });
+void AuditQuery::begin_search() {
+  std::vector<SiteId> sites;
+  for (const auto& [site, centre] : centres_) sites.push_back(site);
+  search_ = {criteria_.filters, sites, [kind = criteria_.kind](const audit::Line& line) {
+               return kind.empty() ? line.kind != "witness" && line.kind != "trail"
+                                   : line.kind == kind;
+             }};
+  if (!criteria_.page.empty()) search_.resume(criteria_.page);
+  found_.clear();
+  advance_soon();
 }
 
 /// From a timer, because a connection must not be destroyed within its own callback.
-void AuditQuery::end_pass_when_idle() {
-  ending_ = loop_.after(0_ms, [this] {
-    if (std::ranges::any_of(centres_, &Centre::is_busy)) return;
-    for (Centre& centre : centres_) {
-      if (centre.reader && centre.problem.empty()) centre.problem = centre.reader->problem();
-    }
-    if (!is_resolving_order_) return std::exchange(done_, nullptr)();
-    resolve_order();
-    begin_pass();
-  });
+void AuditQuery::advance_soon() {
+  advancing_ = loop_.after(0_ms, [this] { advance(); });
 }
 
-/// Not every line has the order number, so the search is by the exams that had it at any time.
-void AuditQuery::resolve_order() {
-  std::vector<ExamId>& exams = criteria_.filters.exams;
-  for (Centre& centre : centres_) {
-    if (!centre.reader) continue;
-    bool is_whole = true;
-    for (const TrailReader::Line& line : std::exchange(centre.reader->lines, {})) {
-      const ExamId exam = audit::parse_line(line.text)->exam;
-      if (!exam || std::ranges::find(exams, exam) != exams.end()) continue;
-      is_whole = exams.size() < audit::PageRequest::exams_max;
-      if (is_whole) exams.push_back(exam);
+void AuditQuery::advance() {
+  while (found_.size() < criteria_.size && search_.front()) found_.push_back(search_.pop());
+  const bool starts_again = criteria_.page.empty() && search_.needs_oldest_first();
+  if (!starts_again && !is_reply_due()) {
+    for (const auto& [site, centre] : centres_) {
+      const auto request = search_.request(site);
+      if (request && !centre.is_busy) ask(site, *request);
     }
-    if ((!is_whole || centre.reader->rest()) && centre.problem.empty())
-      centre.problem = "order_too_broad";
+    return;
   }
-  if (!exams.empty()) criteria_.filters.order.clear();
-  is_resolving_order_ = false;
+  if (std::ranges::any_of(centres_, [](const auto& one) { return one.second.is_busy; })) return;
+  if (!starts_again) return std::exchange(done_, nullptr)();
+  criteria_.filters.newest_first = false;
+  begin_search();
+}
+
+bool AuditQuery::is_reply_due() const {
+  const bool is_full = search_.front() != nullptr;
+  const bool has_recent = search_.is_newest_first() && !found_.empty();
+  const Millis timeout = has_recent ? audit_newest_timeout : audit_timeout;
+  return is_full || search_.is_done() || client::boot_now() - began_ >= timeout;
+}
+
+void AuditQuery::ask(SiteId site, const audit::PageRequest& request) {
+  Centre& centre = centres_.at(site);
+  centre.is_busy = true;
+  const auto send = [this, site, request, &centre](const Result<PersonId>& connected) {
+    if (!connected) return take(site, Error{Errc::unreachable, {}});
+    centre.connection->ask(QueryKind::audit, audit::to_json(request),
+                           [this, site](const QueryReply& reply) {
+                             if (reply.code != Errc::ok) return take(site, Error{reply.code, {}});
+                             take(site, audit::parse_page(reply.json));
+                           });
+  };
+  centre.connection->connect(audit_connect_timeout, send);
+}
+
+void AuditQuery::take(SiteId site, const Result<audit::Page>& page) {
+  centres_.at(site).is_busy = false;
+  search_.take(site, page);
+  advance_soon();
+}
+
+/// Why lines of this centre may be missing, as the API names it; empty: none are.
+std::string AuditQuery::problem_of(const Site& site) const {
+  if (site.membership == Membership::removed) return "removed";
+  if (!centres_.contains(site.id)) return "not_listed";
+  const auto error = search_.error(site.id);
+  if (!error) return search_.is_too_broad() ? "order_too_broad" : "";
+  if (error->code == Errc::unknown_command) return "no_trail";
+  if (error->code == Errc::unauthorised) return "refused";
+  if (error->code == Errc::corrupt) return "damaged";
+  const bool is_away = error->code == Errc::unreachable || client::is_temporary(error->code);
+  return is_away ? "unreachable" : "unreadable";
 }
 
 Json AuditQuery::take_reply(Language language) {
   Json records = Json::array(), missing = Json::array();
-  while (records.size() < criteria_.size) {
-    Centre* oldest = nullptr;
-    for (Centre& centre : centres_) {
-      if (!centre.reader || centre.reader->lines.empty()) continue;
-      if (!oldest || centre.reader->lines.front().time < oldest->reader->lines.front().time)
-        oldest = &centre;
-    }
-    if (!oldest) break;
-    const audit::Line line = *audit::parse_line(oldest->reader->lines.front().text);
-    replies::AuditRecord record = audit::record_of(*directory_, oldest->name, line);
+  std::map<SiteId, std::string> names;
+  for (const Site& site : directory_->sites) {
+    names[site.id] = site.name;
+    const std::string problem = problem_of(site);
+    if (!problem.empty()) missing.push_back({{"centre", site.name}, {"why", problem}});
+  }
+  if (search_.is_newest_first()) audit::sort_newest_first(found_);
+  for (const audit::FoundLine& line : found_) {
+    replies::AuditRecord record =
+        audit::record_of(*directory_, names[line.site], *audit::parse_line(line.text));
     add_audit_labels(record, language);
     records.push_back(replies::to_json(record));
-    oldest->reader->lines.pop_front();
   }
-  std::vector<TrailPosition> next;
-  bool has_more = false;  // a centre that failed stays in `next`, but does not prolong the list
-  for (const Centre& centre : centres_) {
-    if (!centre.problem.empty())
-      missing.push_back({{"centre", centre.name}, {"why", centre.problem}});
-    const auto rest = centre.reader ? centre.reader->rest() : std::nullopt;
-    if (!rest) continue;
-    next.push_back(*rest);
-    has_more = has_more || !centre.reader->lines.empty() || centre.reader->needs_page();
-  }
-  return {{"records", std::move(records)},
-          {"next", has_more ? page_text(next) : ""},
-          {"missing", std::move(missing)}};
+  Json reply = {{"records", std::move(records)},
+                {"next", search_.is_done() ? "" : search_.bookmark()},
+                {"missing", std::move(missing)}};
+  if (search_.is_newest_first()) reply["newest_first"] = true;
+  return reply;
 }
 
 /// Each connects to every centre.

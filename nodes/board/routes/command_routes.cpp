@@ -31,7 +31,7 @@ Result<Role> role_for(const Call& call, std::string_view command) {
   if (!wanted.empty()) {
     Role role{};
     if (!role_of(wanted, role)) return bad_value("role: " + wanted);
-    if (!call.board.logins.may_act_as(call.user, role)) {
+    if (!call.board.logins.users().may_act_as(call.user, role)) {
       return error_of(Errc::unauthorised, Why::role_not_held);
     }
     return role;
@@ -92,6 +92,21 @@ Error report_failed_form(const Call& call, Role role, const Json& form) {
       {.hospital = ordering->id, .order = number.size() <= limits::name_bytes ? number : ""});
 }
 
+/// With `create_only`, a form that would change an existing exam is refused.
+hospital::ClientPorts request_ports(const Call& call, Role role) {
+  hospital::ClientPorts ports = order_ports(*call.user.connection, role);
+  if (call.body.value("create_only", Json()) != Json(true)) return ports;
+  ports.send = [call, send = ports.send](Command command, auto then) {
+    if (!std::holds_alternative<Amend>(command)) return send(std::move(command), std::move(then));
+    call.refuse(409, "wrong_state",
+                "this form or its order number already has an exam, which is unchanged. Open that "
+                "exam to add to it, or start a new form for another patient",
+                "ce formulaire ou son numéro de demande a déjà un examen, qui reste inchangé. "
+                "Ouvrez-le pour le compléter, ou repartez à vide pour un autre patient");
+  };
+  return ports;
+}
+
 void request_exam(const Call& call) {
   Json form = call.body;
   const Person* person = call.directory().person(call.user.person);
@@ -108,9 +123,8 @@ void request_exam(const Call& call) {
   if (!submit) return call.reply(field_refusal(call.request, submit.error()));
   if (!role) return call.refuse(role.error());
   reply_when_answered(call, [&](const client::Done& done, const std::function<void()>&) {
-    hospital::send_orders(order_ports(*call.user.connection, *role), *submit,
-                          call.board.names.directory(), utc_now(),
-                          [done](const auto& answers) { done(answers.front()); });
+    hospital::send_orders(request_ports(call, *role), *submit, call.board.names.directory(),
+                          utc_now(), [done](const auto& answers) { done(answers.front()); });
   });
 }
 

@@ -1,6 +1,6 @@
 // GET exams and GET exams/NUMBER: the node's reply, with the user's actions and alerts.
 // GET exams/NUMBER/details: the same for a reading client, with the original exam and a summary.
-// GET due-alerts: what a locked screen must sound.
+// GET due-alerts and hospital-alerts: what a locked screen must sound.
 // POST birth-date: how the order form will read what was typed.
 #include "actors/core/room/visibility.hpp"
 #include "messages/replies/search.hpp"
@@ -10,6 +10,7 @@
 #include "messages/workflow/reading_summary.hpp"
 #include "nodes/board/exams/annotations.hpp"
 #include "nodes/board/exams/exam_list.hpp"
+#include "nodes/board/exams/locked_events.hpp"
 #include "nodes/board/json/patient_json.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/routes/route.hpp"
@@ -25,7 +26,7 @@ ExamAnnotator annotator_for(const Call& call) {
   Role role = Role::none;
   if (wanted.empty() || !role_of(wanted, role)) {
     annotator.roles = call.roles();
-  } else if (call.board.logins.may_act_as(call.user, role)) {
+  } else if (call.board.logins.users().may_act_as(call.user, role)) {
     annotator.roles.add(role);
     annotator.role = role;
   }
@@ -85,6 +86,26 @@ WebAnswer due_alerts_answer(const WebRequest& request, const ExamAnnotator& anno
     }
   }
   return text_answer(request, dumped(Json{{"alerts", alerts}}));
+}
+
+/// The same for a hospital's screen, which compares these rows with those from before its lock.
+WebAnswer hospital_alerts_answer(const WebRequest& request, const ExamAnnotator& annotator,
+                                 const std::string& node_reply) {
+  auto list = replies::parse<replies::ExamList>(node_reply);
+  if (!list) return refusal(request, {Errc::malformed, "the node's reply"});
+  Json exams = Json::array();
+  for (replies::ExamRow& row : list->exams) {
+    annotator.annotate(row);
+    Json shown = only_members(replies::to_json(row), {"exam", "state", "urgency", "alert",
+                                                      "result_index", "parent", "purpose"});
+    shown["instruction"] = 0;
+    for (const replies::InstructionRow& one : row.to_hospital) {
+      if (one.receipt == replies::InstructionReceipt::pending && one.to == annotator.role)
+        shown["instruction"] = one.number;
+    }
+    exams.push_back(std::move(shown));
+  }
+  return text_answer(request, dumped(Json{{"exams", exams}}));
 }
 
 using ListAnswer = decltype(&exam_list_answer);
@@ -221,6 +242,13 @@ void add_exam_routes(Routes& routes, Services& board) {
   routes.add("GET", "due-alerts", [worker](const Call& call) {
     call.ask_raw(with_role(call, {0, QueryKind::exams, "due", {}}),
                  std::bind_front(answer_exam_list, std::ref(*worker), due_alerts_answer));
+  });
+  routes.add("GET", "hospital-alerts", [worker](const Call& call) {
+    const Person* person = call.directory().person(call.user.person);
+    const auto* own = person ? call.directory().establishment(person->establishment) : nullptr;
+    if (!own) return call.answer({{"exams", Json::array()}});
+    call.ask_raw(with_role(call, {0, QueryKind::exams, own->name, {}}),
+                 std::bind_front(answer_exam_list, std::ref(*worker), hospital_alerts_answer));
   });
   routes.add("GET", "exams/{name}", [](const Call& call) {
     call.ask(with_role(call, call.query_for(QueryKind::exam, call.rest)), answer_exam);

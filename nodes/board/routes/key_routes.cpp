@@ -1,4 +1,4 @@
-// The routes under keys, for administrators. The waiting room checks each change of a key again.
+// The routes under keys and expiries. The waiting room checks each change of a key again.
 #include <algorithm>
 #include <functional>
 #include <map>
@@ -8,11 +8,14 @@
 #include <utility>
 #include <vector>
 
+#include "messages/replies/directory.hpp"
 #include "messages/support/timestamps.hpp"
 #include "messages/types/base/limits.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/invitation.hpp"
 #include "messages/types/node/key_change.hpp"
+#include "messages/workflow/expiries.hpp"
+#include "messages/workflow/extension.hpp"
 #include "messages/workflow/key_expiry.hpp"
 #include "nodes/board/exams/form.hpp"
 #include "nodes/board/json/request_parameters.hpp"
@@ -213,10 +216,11 @@ void change_keys(const Call& call, Directory trial, const std::vector<ChangeKey>
 
 void invite_person(const Call& call, const Directory& directory) {
   const auto text = [&](const char* key) { return string_member(call.body, key); };
-  const auto plan = invitation::plan(
-      directory, call.user.connection->client()->welcome().level,
-      {text("person"), text("rpps"), text("centre"), text("modalities"), text("regulator_until")},
-      utc_now());
+  const auto plan =
+      invitation::plan(directory, call.user.connection->client()->welcome().level,
+                       {text("person"), text("rpps"), text("centre"), text("modalities"),
+                        text("regulator_until"), text("roles"), text("hospital"), text("area")},
+                       utc_now());
   if (!plan) return call.reply(field_refusal(call.request, plan.error()));
   const Json made = {{"path", plan->path},
                      {"person", plan->person.name},
@@ -258,8 +262,8 @@ void reset_factor_of(const Key& key, const Call& call) {
   logins.audit().record({"second_factor_reset", "ok", call.request.from, call.user.person,
                          call.user.key_id, "of_person_" + std::to_string(key.person.value)});
   const LoginRequest request{logins, call.request, {}, call.reply};
-  logins.change_credentials({}, known,
-                            [request](const auto& saved) { request.reply_saved(saved); });
+  logins.lifecycle.change_credentials({}, known,
+                                      [request](const auto& saved) { request.reply_saved(saved); });
 }
 
 void reset_factor(const Call& call, const Directory& directory) {
@@ -268,10 +272,53 @@ void reset_factor(const Call& call, const Directory& directory) {
       call.if_logged_in(std::bind_front(reset_factor_of, key ? *key : Key{})));
 }
 
+/// Asks the node, because the key may have been extended since the connection's welcome.
+void get_key_expiry(const Call& call) {
+  const Query query{0, QueryKind::directory, "key=own", {}};
+  call.ask_raw(query, [](const Call& resumed, const QueryReply& reply) {
+    if (!resumed.user.connection->is_up()) return resumed.refuse({Errc::unreachable, ""});
+    const auto key = replies::parse<replies::DirectoryPart>(reply.json);
+    const UtcTime until = key && key->until_ms
+                              ? UtcTime{*key->until_ms}
+                              : resumed.user.connection->client()->welcome().key_until;
+    const Language language = language_of(resumed.request);
+    auto rights = key && key->expiries ? *key->expiries : std::vector<replies::Expiry>{};
+    for (auto& row : rights) row.what = presentation::own_expiry_warning(row, utc_now(), language);
+    resumed.answer({{"until", support::iso_utc(until)},
+                    {"warning", presentation::key_expiry_warning(until, utc_now(), language)},
+                    {"expiries", replies::to_json(rights)}});
+  });
+}
+
+void list_expiries(const Call& call) {
+  std::string days = call.request.value("within");
+  if (days.empty()) days = std::to_string(presentation::expiry_review_days);
+  call.relay(QueryKind::directory, "expiries=" + days);
+}
+
+void extend_expiries(const Call& call, const Directory& directory) {
+  const auto until = key_expiry_in(call.body, utc_now());
+  if (!until) return call.reply(field_refusal(call.request, until.error()));
+  const Json ids = call.body.value("ids", Json());
+  const auto is_text = [](const Json& id) { return id.is_string(); };
+  if (!ids.is_array() || ids.empty() || !std::all_of(ids.begin(), ids.end(), is_text))
+    return call.reply(field_refusal(call.request, field_error("ids", "must list ids of expiries")));
+  const auto next =
+      presentation::extend(directory, ids.get<std::set<std::string>>(), *until, utc_now());
+  if (!next) return call.refuse(next.error());
+  reply_when_answered(call, [&](const client::Done& done, const std::function<void()>&) {
+    call.user.connection->send(Role::administrator, ApplyDirectory{*next}, done);
+  });
+}
+
 }  // namespace
 
 void add_key_routes(Routes& routes, Services&) {
   const auto keys = std::make_shared<WholeDirectory>();
+  routes.add("GET", "key-expiry", get_key_expiry);
+  routes.add("GET", "expiries", list_expiries);
+  routes.add("POST", "expiries/extend",
+             [keys](const Call& call) { as_administrator(*keys, call, extend_expiries); });
   routes.add("GET", "keys", [keys](const Call& call) { as_administrator(*keys, call, list_keys); });
   routes.add("POST", "keys/confirm",
              [keys](const Call& call) { as_administrator(*keys, call, confirm_key); });

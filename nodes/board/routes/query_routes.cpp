@@ -5,11 +5,9 @@
 #include <memory>
 
 #include "actors/core/views/feeds_view.hpp"
-#include "messages/replies/directory.hpp"
 #include "messages/replies/incidents.hpp"
 #include "messages/support/timestamps.hpp"
 #include "messages/types/protocol/access.hpp"
-#include "messages/workflow/key_expiry.hpp"
 #include "messages/workflow/labels.hpp"
 #include "messages/workflow/service.hpp"
 #include "nodes/board/exams/annotations.hpp"
@@ -24,40 +22,24 @@ namespace vigie::board {
 namespace {
 
 void add_login_state(Json& me, const Call& call) {
-  const Login* login = call.board.logins.login(call.request);
+  const Login* login = call.board.logins.requests.login(call.request);
   const KnownAccount* known = login ? call.board.logins.account_of(*login) : nullptr;
   const SyncState& state = call.board.logins.sync().state();
   const bool is_french = language_of(call.request) == Language::french;
   me["has_account"] = known != nullptr;
-  me["second_factor"] = {{"required", call.board.logins.requires_second_factor()},
+  me["second_factor"] = {{"required", call.board.logins.second_factor.is_required()},
                          {"totp", known && !known->account.totp.empty()},
                          {"oidc", known && known->account.uses_provider}};
   me["recovery"] = {{"codes_left", known ? known->account.recovery.unused.size() : 0},
                     {"was_used", login && login->used_recovery_code}};
   me["accounts"] = {{"state", state.name}, {"text", is_french ? state.french : state.english}};
   if (!login || !login->has_ticket()) return;
-  call.board.logins.add_ticket(me, *login);
+  call.board.logins.records.add_ticket(me, *login);
   me["lock_after_ms"] = login->lock_after.value;
   me["boards"] = Json::array();
   for (const auto& [site, url] : call.board.settings.other_boards) {
     me["boards"].push_back({{"site", site}, {"url", url}});
   }
-}
-
-/// Asks the node, because the key may have been extended since the connection's welcome.
-void get_key_expiry(const Call& call) {
-  call.ask_raw({0, QueryKind::directory, "key=own", {}},
-               [](const Call& resumed, const QueryReply& reply) {
-                 if (!resumed.user.connection->is_up())
-                   return resumed.refuse({Errc::unreachable, ""});
-                 const auto key = replies::parse<replies::DirectoryPart>(reply.json);
-                 const UtcTime until = key && key->until_ms
-                                           ? UtcTime{*key->until_ms}
-                                           : resumed.user.connection->client()->welcome().key_until;
-                 resumed.answer({{"until", support::iso_utc(until)},
-                                 {"warning", presentation::key_expiry_warning(
-                                                 until, utc_now(), language_of(resumed.request))}});
-               });
 }
 
 void get_me(const Call& call) {
@@ -125,7 +107,7 @@ void add_seen(const Call& call) {
       sync.marks().add(user, MarkKind::seen, mark, utc_now());
   }
   sync.save_marks();
-  call.board.logins.once_stored(call.reply)(ok_answer());
+  call.board.logins.records.once_stored(call.reply)(ok_answer());
 }
 
 void get_labels(const Call& call) {
@@ -182,7 +164,6 @@ void add_query_routes(Routes& routes, Services& board) {
       return reply(call);
     call.board.names.fetch(*call.user.connection, call.if_logged_in(reply));
   });
-  routes.add("GET", "key-expiry", get_key_expiry);
   routes.add("GET", "labels", get_labels);
   routes.add("GET", "reader", get_reader);
   routes.add("GET", "seen", get_seen);

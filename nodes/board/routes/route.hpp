@@ -46,7 +46,7 @@ struct Call {
   std::string rest;  ///< what the path has for the route's {name}
 
   const Directory& directory() const { return *board.names.directory(); }
-  Set<Role> roles() const { return board.logins.roles_of(user); }
+  Set<Role> roles() const { return board.logins.users().roles_of(user); }
   std::string user_name() const;
 
   /// Replies with 200. A large reply is compressed.

@@ -305,7 +305,8 @@ void FeedIntake::list_refusal(const Prepared& prepared, const Verdict& verdict) 
 
 void FeedIntake::list_lost(LiveFeed& feed, const std::string& content) {
   hl7::Refusal refusal = internal_error();
-  refusal.text += ". L'établissement l'ignore : son message a été acquitté pendant l'autonomie";
+  add_caveat(refusal,
+             ". L'établissement l'ignore : son message a été acquitté pendant l'autonomie");
   list_refusal(unreadable({&feed}, content), {hl7::Answer(std::move(refusal))});
 }
 

@@ -455,7 +455,7 @@ void OrderRun::on_followed_up(const Answer& answer) {
 }
 
 void OrderRun::refuse(hl7::Refusal refusal) {
-  if (!changed_singly_.empty()) refusal.text += " (message appliqué en partie)";
+  if (!changed_singly_.empty()) add_caveat(refusal, " (message appliqué en partie)");
   for (const ExamId exam : changed_singly_)
     follow_ups_.emplace_back(NoteRefusedMessage{exam, "Message HL7 refusé : " + refusal.text});
   verdict_ = Verdict{hl7::Answer(std::move(refusal))};

@@ -21,23 +21,35 @@ namespace {
 constexpr std::size_t pending_refusals_max = 4096;
 constexpr std::size_t keep_alive_bytes_max = 12;
 
-constexpr std::string_view refused_request = "Demande refusée",
-                           refused_change = "Modification refusée",
-                           refused_cancellation = "Annulation refusée",
-                           refused_status = "Avis refusé";
+/// What a refused message was for.
+enum class Intent : std::uint8_t { request, change, cancellation, status, merge, result, other };
 
-std::string_view refusal_heading(std::string_view control) {
-  if (hl7::is_one_of(control, "CA OC CR DC OD DR")) return refused_cancellation;
-  if (hl7::is_one_of(control, "XO XX XR RP HD RL")) return refused_change;
-  return control == "SC" ? refused_status : refused_request;
+struct IntentNames {
+  std::string_view stored;  ///< hashed into the keys of stored refusals, so it never changes
+  std::string_view heading = stored;
+};
+
+constexpr IntentNames intent_names[] = {
+    {"Demande refusée"}, {"Modification refusée"},         {"Annulation refusée"},
+    {"Avis refusé"},     {"Changement de patient refusé"}, {"Résultat refusé"},
+    {"Message refusé"}};
+
+const IntentNames& names_of(Intent intent) {
+  return intent_names[static_cast<std::size_t>(intent)];
+}
+
+Intent intent_of(std::string_view control) {
+  if (hl7::is_one_of(control, "CA OC CR DC OD DR")) return Intent::cancellation;
+  if (hl7::is_one_of(control, "XO XX XR RP HD RL")) return Intent::change;
+  return control == "SC" ? Intent::status : Intent::request;
 }
 
 /// What must get through: such a message for that order or, without its number, for that patient.
-std::uint64_t refusal_subject(std::string_view heading, const MessageFacts& message,
+std::uint64_t refusal_subject(Intent intent, const MessageFacts& message,
                               const hl7::Outline::Order& order, bool by_number) {
   const std::string name =
       by_number ? order.number : message.outline.patient + '\n' + order.procedure;
-  return room::hash_of(std::string(heading) + '\n' + name).low;
+  return room::hash_of(std::string(names_of(intent).stored) + '\n' + name).low;
 }
 
 /// The orders of a message, or one without a number for an unreadable message or an allergy.
@@ -51,15 +63,30 @@ std::vector<hl7::Outline::Order> orders_at_stake(const MessageFacts& message) {
       may_be_order && message.size_bytes > keep_alive_bytes_max ? 1 : 0);
 }
 
-bool names_unknown_order(const hl7::Refusal& refusal) {
-  return refusal.text.starts_with(refusal_of(Errc::unknown_key_order).text);
+/// For a message that is listed as a whole, and not once for each of its orders.
+std::optional<Intent> whole_intent(const MessageFacts& message, const hl7::Refusal& refusal) {
+  const bool is_merge = message.outline.has_merge && message.type == "ADT";
+  if (is_merge && message.hospital)
+    return is_internal_error(refusal) ? Intent::other : Intent::merge;
+  // The patient of a result is read only if it is about a hazard.
+  if (hl7::is_result_type(message.type) && refusal.place.text().starts_with("PID"))
+    return Intent::result;
+  // After an exception, nothing is known about how much the message matters.
+  if (is_internal_error(refusal) && orders_at_stake(message).empty()) return Intent::other;
+  return std::nullopt;
 }
 
-/// The regulator sees it on the exam, or it is the status of an exam that is not ours to read.
-bool is_routine(const hl7::Refusal& refusal, std::string_view heading, std::size_t orders) {
-  if (heading == refused_status && names_unknown_order(refusal)) return true;
-  return orders == 1 && (refusal.text.starts_with(ultrasound_refusal({}).text) ||
-                         refusal.text == refusal_of(Errc::acquisition_begun).text);
+bool is_routine(hl7::RefusalCause cause, Intent intent, std::size_t orders) {
+  switch (cause) {
+    case hl7::RefusalCause::unknown_order:
+      return intent == Intent::status;  // of an exam that the service does not read
+    case hl7::RefusalCause::ultrasound:
+    case hl7::RefusalCause::acquisition_begun:
+      return orders == 1;  // the regulator sees it on the exam
+    case hl7::RefusalCause::other:
+      break;
+  }
+  return false;
 }
 
 }  // namespace
@@ -94,33 +121,25 @@ void RefusedOrders::answered(const MessageFacts& message, const Verdict& verdict
 }
 
 void RefusedOrders::refused(const MessageFacts& message, const hl7::Refusal& refusal) {
-  // The patient of a result is read only if it is about a hazard.
-  const bool is_result =
-      hl7::is_result_type(message.type) && refusal.place.text().starts_with("PID");
-  auto orders = is_result ? std::vector<hl7::Outline::Order>(1) : orders_at_stake(message);
-  const bool is_merge = message.outline.has_merge && message.type == "ADT" && message.hospital;
-  // After an exception, nothing is known about how much the message matters.
-  const bool is_other = (orders.empty() && is_internal_error(refusal)) || is_merge;
-  if (is_other) orders.resize(1);
+  const std::optional<Intent> whole = whole_intent(message, refusal);
+  const auto orders = whole ? std::vector<hl7::Outline::Order>(1) : orders_at_stake(message);
   if (orders.empty() && !message.patient.empty()) refused_text(message, refusal);
+  const bool is_allergy = message.type == "ADT" && !whole;
+  const bool is_unknown = refusal.cause == hl7::RefusalCause::unknown_order;
   for (const hl7::Outline::Order& order : orders) {
-    const std::string_view heading = is_merge && !is_internal_error(refusal)
-                                         ? "Changement de patient refusé"
-                                     : is_other  ? "Message refusé"
-                                     : is_result ? "Résultat refusé"
-                                                 : refusal_heading(order.control);
-    if (is_routine(refusal, heading, orders.size())) continue;
+    const Intent intent = whole.value_or(intent_of(order.control));
+    if (is_routine(refusal.cause, intent, orders.size())) continue;
     NoteRefusedOrder entry;
     entry.hospital = message.hospital;
     // A cancellation that overtook its order is remembered, and applies when that order arrives.
-    entry.subject = refusal_subject(names_unknown_order(refusal) ? refused_request : heading,
-                                    message, order, !order.number.empty());
+    entry.subject = refusal_subject(is_unknown ? Intent::request : intent, message, order,
+                                    !order.number.empty());
     entry.content = message.content;
     entry.feed = message.feed;
     entry.control = order.control;
     entry.order = order.number;
-    entry.reason = std::string(message.type == "ADT" && !is_other ? "Allergie refusée" : heading) +
-                   " : " + refusal.text;
+    entry.reason = std::string(is_allergy ? "Allergie refusée" : names_of(intent).heading) + " : " +
+                   refusal.text;
     queue(room::refusal_key(entry.hospital, entry.subject), entry);
   }
   flush();
@@ -151,16 +170,16 @@ void RefusedOrders::refused_text(const MessageFacts& message, const hl7::Refusal
 
 void RefusedOrders::got_through(const MessageFacts& message) {
   for (const hl7::Outline::Order& order : orders_at_stake(message)) {
-    const auto remove = [&](std::string_view heading, bool by_number) {
-      const std::uint64_t subject = refusal_subject(heading, message, order, by_number);
+    const auto remove = [&](Intent intent, bool by_number) {
+      const std::uint64_t subject = refusal_subject(intent, message, order, by_number);
       for (const EstablishmentId hospital : {message.hospital, EstablishmentId{}}) {
         queue(room::refusal_key(hospital, subject), std::nullopt);
       }
     };
-    const std::string_view heading = refusal_heading(order.control);
-    remove(heading, true);
-    if (!message.outline.patient.empty()) remove(heading, false);
-    if (heading == refused_cancellation || order.control == "XO") remove(refused_request, true);
+    const Intent intent = intent_of(order.control);
+    remove(intent, true);
+    if (!message.outline.patient.empty()) remove(intent, false);
+    if (intent == Intent::cancellation || order.control == "XO") remove(Intent::request, true);
   }
 }
 

@@ -89,9 +89,19 @@ void note_arrival(const hl7::Order& message, const Facts& incoming, Arrival arri
   record.sending_application = std::to_string(sender);
 }
 
+/// For the only record with the message's number, when their identities differ.
+bool corrects_record(const hl7::Sealed& patient, const hl7::Sealed& record, bool is_merge) {
+  const hl7::Identity &now = patient.identity, &known = record.identity;
+  if (!is_merge && !hl7::has_real_name(now)) return false;  // a placeholder corrects nothing
+  // Hospitals reuse the numbers of unnamed patients.
+  if (hl7::is_unnamed(known)) return !is_other_sex(known, now) && !are_two_stays(record, patient);
+  if (is_merge) return true;  // the hospital states that they are one person
+  if (!are_two_stays(record, patient)) return true;
+  return compare_names(known, now) == identity::Names::similar;
+}
+
 /// Of the records under its former number, those that an ADT message gives to `patient`.
 Records records_meant_by(const hl7::Order& message, const hl7::Sealed& patient, Records records) {
-  const hl7::Identity& now = patient.identity;
   const bool is_merge = !message.prior.pid.empty();
   identity::Patient incoming = patient_of(patient);
   incoming.former_numbers = message.numbers;
@@ -107,12 +117,7 @@ Records records_meant_by(const hl7::Order& message, const hl7::Sealed& patient, 
     return moves_with(*message.moved, record) != Moves::yes;
   });
   if (!meant.empty() || message.moved || records.size() != 1) return meant;
-  const hl7::Identity& known = records.front().identity;
-  const bool is_other = hl7::is_unnamed(known)
-                            ? is_other_sex(known, now) || are_two_stays(records.front(), patient)
-                            : !is_merge && are_two_stays(records.front(), patient) &&
-                                  compare_names(known, now) != identity::Names::similar;
-  return is_other || !(is_merge || hl7::has_real_name(now)) ? Records() : records;
+  return corrects_record(patient, records.front(), is_merge) ? records : Records();
 }
 
 }  // namespace

@@ -14,6 +14,7 @@
 #include "messages/hl7/orders/unapplied.hpp"
 #include "messages/hl7/reports/filing.hpp"
 #include "messages/types/node/relevance.hpp"
+#include "messages/workflow/protocols.hpp"
 #include "nodes/hospital/plan/patient_facts.hpp"
 #include "nodes/hospital/plan/patient_match.hpp"
 
@@ -22,18 +23,24 @@ namespace {
 
 using clinical::Difference;
 
+bool is_moved_to_other_chart(const hl7::Sealed& before, const hl7::Sealed& after) {
+  if (!after.by_record) return false;
+  if (chart_number(patient_of(before)).empty()) return false;  // there was no chart to leave
+  // A merge keeps the former number. A stay that moves to a namesake does not.
+  const bool is_merge =
+      !after.former.empty() && after.former != hl7::ins_index_entry(hl7::ins_number(after));
+  if (is_merge) return false;
+  const identity::Numbers numbers = compare_numbers(patient_of(before), patient_of(after));
+  return numbers < identity::Numbers::ins && numbers != identity::Numbers::weak;
+}
+
 std::optional<Difference> patient_difference(const hl7::Sealed& before, const hl7::Sealed& after) {
   const hl7::Identity &known = before.identity, &now = after.identity;
   if (!hl7::has_real_name(known)) {
     return hl7::has_real_name(now) ? std::optional(Difference::corrected_identity) : std::nullopt;
   }
-  // A merge keeps the former number. A stay that moves to a namesake does not.
-  const identity::Numbers numbers = compare_numbers(patient_of(before), patient_of(after));
-  const bool is_moved =
-      after.by_record && !chart_number(patient_of(before)).empty() &&
-      (after.former.empty() || after.former == hl7::ins_index_entry(hl7::ins_number(after))) &&
-      numbers < identity::Numbers::ins && numbers != identity::Numbers::weak;
-  if (is_moved || is_other_person(before, after)) return Difference::other_patient;
+  if (is_moved_to_other_chart(before, after) || is_other_person(before, after))
+    return Difference::other_patient;
   if (is_other_sex(known, now) || !is_name_unchanged(known, now))
     return Difference::corrected_identity;
   return std::nullopt;
@@ -146,6 +153,25 @@ bool has_text_to_read(const hl7::Sealed& before, hl7::Sealed after, const Protoc
   return !hl7::new_texts(before, after).empty();
 }
 
+/// Only a change of the cue is sent, so that a repeated order does not undo a regulator's urgency.
+void add_vital_cue(const Exam& exam, Request newer, const Directory& directory, Assessment& out) {
+  const Request& known = exam.request;
+  if (stage_of(exam) >= ExamState::protocolled) return;
+  if (newer.procedure.empty()) newer.procedure = known.procedure;
+  if (newer.modality == Modality::unknown) newer.modality = known.modality;
+  if (newer.region == Region::unknown) newer.region = known.region;
+  const VitalCue before = presentation::vital_cue_of(directory, known),
+                 after = presentation::vital_cue_of(directory, newer);
+  if (after == before) return;
+  // A catalogue's label for the same scan often says less than the doctor did.
+  const bool is_other_scan =
+      !(out.concerns & Concerns::of(Concern::region, Concern::modality)).empty();
+  if (after < exam.vital_cue && !is_other_scan) return;
+  out.sets_vital_cue = true;
+  out.vital_cue = after;
+  if (after > exam.vital_cue) out.add(Impact::inform, Concern::question);
+}
+
 }  // namespace
 
 Assessment assess(const Exam& exam, const Request& newer, const Directory& directory) {
@@ -163,6 +189,7 @@ Assessment assess(const Exam& exam, const Request& newer, const Directory& direc
   };
   if (clinical_part(known, before) != clinical_part(whole, after)) {
     add_clinical(known, whole, directory.protocol(exam.protocol), out);
+    add_vital_cue(exam, whole, directory, out);
   }
   add_unapplied(before, after, out);
   add(patient_difference(before, after));
@@ -186,6 +213,8 @@ Assessment assess(const Exam& exam, const Request& newer, const Directory& direc
 Assessment assess_new(const Request& request, const Directory& directory) {
   const hl7::Sealed payload = hl7::unsealed(request.sealed);
   Assessment out{Impact::quiet};
+  out.vital_cue = presentation::vital_cue_of(directory, request);
+  out.sets_vital_cue = out.vital_cue != VitalCue::none;
   add_unapplied({}, payload, out);
   const Protocol* protocol = directory.protocol(request.protocol);
   const std::vector<clinical::Hazard> hazards = hl7::hazards_of(payload, request.age_class);

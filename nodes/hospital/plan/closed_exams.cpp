@@ -93,6 +93,35 @@ Submit contradiction_entry(const OrderMatches& orders, std::size_t i, Request re
   return {{std::move(request)}, order.message_id, {orders.exam(i)->id}};
 }
 
+/// Whether a merge or move may be about the patient of this closed exam.
+bool names_former_patient(const hl7::Order& order, const Exam& exam, std::string_view federation) {
+  if (order.prior.pid.empty()) return false;  // neither a merge nor a move
+  if (match_prior(order, exam) != identity::Match::other) return true;
+  if (exam.request.patient_key) {
+    FormerPatients former;
+    add_former_patients(order, federation, former);
+    return std::ranges::count(former.keys, exam.request.patient_key) > 0;
+  }
+  // An exam without a patient number is known only by its INS or its stay.
+  if (order.changes_only_ins) return false;
+  return is_found_by_ins(exam, order) || is_known_by_stay(exam, order);
+}
+
+/// Whether `updated` is worth reopening a closed exam for.
+bool needs_refiling(const hl7::Order& order, const Exam& exam, const Request& updated,
+                    const Surroundings& around) {
+  constexpr Millis recent_max = 24_h * 30;
+  // Another number or INS is another chart.
+  if (updated.patient_key != exam.request.patient_key) return true;
+  if (patient_of(updated).ins != patient_of(exam.request).ins) return true;
+  if (!has(updated.flags, ExamFlag::other_patient)) return false;
+  // The identity is only in doubt. A person checks that for every recent exam.
+  if (around.time.now.value < (exam.received_at + recent_max).value) return true;
+  // A move that names no stay of this exam must not put the patient's whole history in doubt.
+  if (order.moved) return false;
+  return match_prior(order, exam) == identity::Match::possibly;
+}
+
 }  // namespace
 
 bool plan_closed_exam(const OrderMatches& orders, std::size_t i, const OrderRequests& requests,
@@ -141,32 +170,19 @@ std::optional<AmendClosed> plan_refiling(hl7::Order order, const room::ClosedExa
                                          const Surroundings& around) {
   Exam exam = closed.exam;
   exam.state = ExamState::delivered;
-  const PatientKey& patient = exam.request.patient_key;
   ExamChanges changes(around, order.message_id);
-  FormerPatients former;
-  add_former_patients(order, around.federation, former);
-  const identity::Patient known = patient_of(exam.request);
-  const identity::Match match = match_prior(order, exam);
-  const bool is_meant = match != identity::Match::other ||
-                        (patient ? std::ranges::count(former.keys, patient) > 0
-                                 : !order.changes_only_ins && (is_found_by_ins(exam, order) ||
-                                                               is_known_by_stay(exam, order)));
-  if (order.prior.pid.empty() || !is_meant || exam.parent || changes.is_repeated(exam, order))
-    return {};
+  if (exam.parent) return {};  // it follows its parent
+  if (!names_former_patient(order, exam, around.federation)) return {};
+  if (changes.is_repeated(exam, order)) return {};
   hl7::Sealed incoming = hl7::unsealed(order.request.sealed);
   incoming.context.clear();  // today's allergies and age do not bear on an old exam
   order.request.sealed = hl7::seal_or(incoming, order.request.sealed);
   if (!order.moved && exam.request.age_class != AgeClass::unknown)
     order.request.age_class = exam.request.age_class;
   const auto request = patient_update(order, exam, {}, around);
-  if (!request) return {};
-  // A move that names no stay of this exam must not put the patient's whole history in doubt.
-  const bool is_recent = around.time.now.value < (exam.received_at + 24_h * 30).value;
-  const bool is_in_doubt = (is_recent || (!order.moved && match == identity::Match::possibly)) &&
-                           has(request->flags, ExamFlag::other_patient);
-  if (request->patient_key == patient && patient_of(*request).ins == known.ins && !is_in_doubt)
-    return {};
-  changes.amend(order, exam, changes.recorded(exam, order, incoming, *request), true, false);
+  if (!request || !needs_refiling(order, exam, *request, around)) return {};
+  changes.amend(order, exam, changes.recorded(exam, order, incoming, *request),
+                {.is_identity = true});
   return AmendClosed{exam.id, std::get<Amend>(changes.take().steps.front().command), closed.record,
                      closed.archived_at};
 }

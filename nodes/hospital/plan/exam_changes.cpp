@@ -36,11 +36,15 @@ bool changes_attributes(const Request& known, const Request& newer) {
   const auto differs = [](auto have, auto incoming) {
     return incoming != decltype(incoming){} && have != incoming;
   };
-  return newer.asked < known.asked || newer.callback_phone != known.callback_phone ||
-         has_new(known.accessions, newer.accessions) || has_new(known.studies, newer.studies) ||
-         has_new(known.priors, newer.priors) || newer.side != known.side ||
-         differs(known.modality, newer.modality) || differs(known.region, newer.region) ||
-         differs(known.age_class, newer.age_class) || differs(known.patient_key, newer.patient_key);
+  if (newer.asked < known.asked) return true;  // a hospital can only raise the urgency
+  if (newer.callback_phone != known.callback_phone || newer.side != known.side) return true;
+  // A list only grows.
+  for (const auto list : {&Request::accessions, &Request::studies, &Request::priors}) {
+    if (has_new(known.*list, newer.*list)) return true;
+  }
+  // A value that the message leaves out stays as it is.
+  if (differs(known.modality, newer.modality) || differs(known.region, newer.region)) return true;
+  return differs(known.age_class, newer.age_class) || differs(known.patient_key, newer.patient_key);
 }
 
 /// A RIS also says "reported" of Vigie's own report. An acquisition ends an earlier "not done".
@@ -140,12 +144,12 @@ bool ExamChanges::has_news(const Exam& exam, const Request& request) const {
 }
 
 void ExamChanges::amend(const hl7::Order& order, const Exam& exam, Request request,
-                        bool is_identity, bool is_optional) {
+                        AmendOptions options) {
   const std::uint64_t seen = room::hash_of(request_in(exam).sealed).low;
   const Assessment assessment = assessment_of(exam, request);
   if (!request.sealed.empty()) changed_[exam.id] = request;
-  add(order, Amend{std::move(request), order.message_id, is_identity, seen, assessment},
-      is_optional);
+  add(order, Amend{std::move(request), order.message_id, options.is_identity, seen, assessment},
+      options.is_optional);
 }
 
 void ExamChanges::change(const hl7::Order& order, const Exam& exam, Request request,
@@ -156,7 +160,7 @@ void ExamChanges::change(const hl7::Order& order, const Exam& exam, Request requ
     return leave(exam.id);
   }
   follow_hold(order, exam, hl7::is_on_hold(hl7::unsealed(request.sealed)));
-  amend(order, exam, std::move(request), is_identity, false);
+  amend(order, exam, std::move(request), {.is_identity = is_identity});
 }
 
 Request ExamChanges::with_payload(const Exam& exam, const hl7::Order& order,
@@ -176,7 +180,7 @@ void ExamChanges::add_context(const hl7::Order& order, const Exam& exam,
 void ExamChanges::add_hazards(const hl7::Order& order, const Exam& exam,
                               const std::string& hazards) {
   Request request = with_payload(exam, order, hazards);
-  if (has_news(exam, request)) amend(order, exam, std::move(request), false, true);
+  if (has_news(exam, request)) amend(order, exam, std::move(request), {.is_optional = true});
 }
 
 void ExamChanges::restore_leading_zeros(const hl7::Order& order, const Exam& exam) {
@@ -188,7 +192,7 @@ void ExamChanges::restore_leading_zeros(const hl7::Order& order, const Exam& exa
     return;
   request.sealed = of_patient(order.request.sealed, request.sealed);
   request.patient_key = order.request.patient_key;
-  amend(order, exam, std::move(request), true, true);
+  amend(order, exam, std::move(request), {.is_identity = true, .is_optional = true});
 }
 
 void ExamChanges::set_aside(const hl7::Order& order, const Exam& exam, Concerns concerns,
@@ -198,7 +202,7 @@ void ExamChanges::set_aside(const hl7::Order& order, const Exam& exam, Concerns 
   for (const Concern concern : list_of(concerns)) {
     request.sealed = hospital::set_aside(request.sealed, concern, remark);
   }
-  if (has_news(exam, request)) amend(order, exam, std::move(request), false, true);
+  if (has_news(exam, request)) amend(order, exam, std::move(request), {.is_optional = true});
 }
 
 void ExamChanges::report_refused(const hl7::Order& order, const Exam& exam) {
@@ -238,7 +242,7 @@ void ExamChanges::move_time(const hl7::Order& order, const Exam& exam, const std
   if (!has_moved || !room::levels::ignores_payload_trailer(around_.level)) return;
   Request request = restated(exam, request_in(exam));
   request.sealed = sealed;
-  amend(order, exam, std::move(request), true, true);
+  amend(order, exam, std::move(request), {.is_identity = true, .is_optional = true});
 }
 
 /// Both commands are optional: the room pauses no exam that has begun, and resumes none that a

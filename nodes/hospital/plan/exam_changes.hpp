@@ -15,6 +15,11 @@
 
 namespace vigie::hospital {
 
+struct AmendOptions {
+  bool is_identity = false;  ///< as Amend::identity
+  bool is_optional = false;  ///< the message is accepted even if the room refuses this change
+};
+
 class ExamChanges {
  public:
   /// @param message_id MSH-10.
@@ -41,9 +46,8 @@ class ExamChanges {
   /// True if `request` adds to that request, or orders an exam that was only announced.
   bool has_news(const Exam& exam, const Request& request) const;
 
-  /// Plans the Amend that gives the exam `request`. @param is_identity As Amend::identity.
-  void amend(const hl7::Order& order, const Exam& exam, Request request, bool is_identity = false,
-             bool is_optional = false);
+  /// Plans the Amend that gives the exam `request`.
+  void amend(const hl7::Order& order, const Exam& exam, Request request, AmendOptions options = {});
   /// Likewise, if that is news.
   void change(const hl7::Order& order, const Exam& exam, Request request, bool is_identity = false);
   /// Merges a payload from another order into an open exam.

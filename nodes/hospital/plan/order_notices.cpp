@@ -78,7 +78,8 @@ Refused OrderNotices::cancel(std::size_t i) {
   }
   if (exam && !order.is_replaced && is_closed_with_report(*exam, around_)) {
     final_refusal_ = refusal_of(Errc::acquisition_begun);
-    final_refusal_->text = "Examen déjà interprété et clos";  // listed among the refused orders
+    final_refusal_->text = "Examen déjà interprété et clos";
+    final_refusal_->cause = hl7::RefusalCause::other;  // listed among the refused orders
     return {};
   }
   const Exam* halved = exam_without_side(order, orders_.candidates(i).exams);

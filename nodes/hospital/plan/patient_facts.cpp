@@ -51,14 +51,19 @@ FactReading reading_of(const Fact& fact, const hl7::Sealed& patient) {
 bool replaces_value(const FactReading& incoming, const FactReading& known, Arrival arrival) {
   const std::size_t digits = std::min(incoming.time.size(), known.time.size());
   const int order = incoming.time.compare(0, digits, known.time, 0, digits);
-  if (incoming.is_observed && known.is_observed && order != 0) return order > 0;
-  if (incoming.is_alarming && !known.is_alarming &&
-      (incoming.is_observed || !arrival.is_same_sender)) {
-    return true;
-  }
-  if (known.is_alarming && known.is_observed && !incoming.is_alarming && !incoming.is_observed)
-    return false;
-  return order > 0 || (order == 0 && !(arrival.is_older && arrival.is_same_sender));
+  const bool are_both_observed = incoming.is_observed && known.is_observed;
+  if (are_both_observed && order != 0) return order > 0;  // the later measurement counts
+  // In doubt the alarming value counts, unless its own sender has only restated it.
+  const bool raises_alarm = incoming.is_alarming && !known.is_alarming;
+  const bool is_restated = arrival.is_same_sender && !incoming.is_observed;
+  if (raises_alarm && !is_restated) return true;
+  // A value without a time of observation may predate the alarming measurement.
+  const bool lifts_alarm = known.is_alarming && !incoming.is_alarming;
+  const bool is_less_certain = known.is_observed && !incoming.is_observed;
+  if (lifts_alarm && is_less_certain) return false;
+  if (order != 0) return order > 0;
+  const bool is_overtaken = arrival.is_older && arrival.is_same_sender;
+  return !is_overtaken;
 }
 
 /// The current value of a label is its last one that was not withdrawn.

@@ -62,9 +62,26 @@ void merge_files(const Directory& directory, const std::vector<ImportFile>& file
   if (!found.shifts.empty()) merge_shifts(found.shifts, named, *clocks, options, plan, findings);
 }
 
-PublishRoster roster_change(const Directory& before, const Directory& after) {
+/// Predicts what the room drops, so that the plan's directory can be checked and encoded.
+void expire_shifts(const Directory& before, UtcTime now, ImportPlan& plan, Findings& findings) {
+  std::vector<Shift>& roster = plan.directory.roster;
+  std::set<Shift> dropped(roster.begin(), roster.end());
+  drop_finished_shifts(roster, now);
+  for (const Shift& shift : roster) dropped.erase(shift);
+  plan.expired.assign(dropped.begin(), dropped.end());
+  for (const Shift& shift : before.roster) dropped.erase(shift);
+  if (dropped.empty()) return;
+  findings.warnings.push_back(
+      {bilingual("shifts of the file that are too old to be stored: {}",
+                 "gardes du fichier trop anciennes pour être conservées : {}", dropped.size())});
+}
+
+/// @param expired Left to the room, because a site lead may not remove another centre's.
+PublishRoster roster_change(const Directory& before, const Directory& after,
+                            const std::vector<Shift>& expired = {}) {
   const std::set<Shift> was(before.roster.begin(), before.roster.end());
-  const std::set<Shift> is(after.roster.begin(), after.roster.end());
+  std::set<Shift> is(after.roster.begin(), after.roster.end());
+  is.insert(expired.begin(), expired.end());
   PublishRoster change;
   change.version = before.version;
   for (std::size_t i = 0; i < before.roster.size(); ++i) {
@@ -183,6 +200,7 @@ ImportPlan plan_import(const Directory& directory, const std::vector<ImportFile>
   }
   if (findings.problems.empty() && plan.has_effect()) {
     ++plan.directory.version;
+    if (options.room_drops_shifts()) expire_shifts(directory, options.now, plan, findings);
     check_whole(directory, plan.directory, options, findings);
   }
   if (!findings.problems.empty()) plan.blocks = std::exchange(plan, {}).blocks;
@@ -193,7 +211,7 @@ ImportPlan plan_import(const Directory& directory, const std::vector<ImportFile>
 
 Command import_command(const Directory& before, const ImportPlan& plan, Role role) {
   if (role == Role::administrator) return ApplyDirectory{plan.directory};
-  return roster_change(before, plan.directory);
+  return roster_change(before, plan.directory, plan.expired);
 }
 
 replies::ImportPreview preview_of(const ImportPlan& plan, std::uint32_t version,

@@ -8,6 +8,7 @@
 #include "config/settings/values.hpp"
 #include "messages/types/base/limits.hpp"
 #include "messages/types/node/identities.hpp"
+#include "messages/workflow/extension.hpp"
 #include "nodes/office/tables/cells/table_row.hpp"
 #include "nodes/office/tables/columns/name_index.hpp"
 #include "nodes/office/tables/columns/terms.hpp"
@@ -49,6 +50,16 @@ void check_qualifications(const TableRow& row, const Person& person) {
              "a regulator needs a qualification, with its first day and a later expiry date",
              "un régulateur doit avoir une qualification, avec son premier jour et une date "
              "d'expiration postérieure");
+}
+
+void warn_of_earlier_ends(const TableRow& row, const Person& known, const Person& edited) {
+  for (const auto& end : presentation::earlier_ends(known, edited)) {
+    row.warn(Column::name,
+             bilingual("this row shortens a right of {} from {} to {}, which may undo an extension",
+                       "cette ligne avance une échéance de {} du {} au {}, ce qui peut annuler une "
+                       "prolongation",
+                       known.name, settings::date_text(end.was), settings::date_text(end.is)));
+  }
 }
 
 class PeopleMerger {
@@ -99,6 +110,7 @@ class PeopleMerger {
     rows_[person.id] = &row;
     if (known && *known == person) return void(++plan_.unchanged);
     if (row.problem_count() == problems) check(row, person);
+    if (known) warn_of_earlier_ends(row, *known, person);
     keep(known, std::move(person));
   }
 

@@ -211,6 +211,9 @@ void renew_qualifications(Directory& directory, UtcTime now) {
       qualification.from = today - one_year;
       qualification.until = today + one_year * 3;
     }
+    for (Privilege& privilege : person.privileges) {
+      if (privilege.until) privilege.until = today + one_year * 3;
+    }
   }
 }
 

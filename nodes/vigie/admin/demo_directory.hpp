@@ -17,7 +17,7 @@ inline constexpr std::uint32_t first_load_reader = 10'000;
 void adapt_directory(Directory& directory, const DemoWish& wish);
 
 /// Makes every qualification run from a year before `now` to three years after it, so that the
-/// demonstration has regulators whenever it is created.
+/// demonstration has regulators whenever it is created. Dated privileges end then too.
 void renew_qualifications(Directory& directory, UtcTime now);
 
 /// A CSV file for `vigie roster import`: the seven nights from tomorrow on, which the readers of

@@ -3,9 +3,12 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <iostream>
+#include <nlohmann/json.hpp>
 
 #include "messages/replies/directory.hpp"
 #include "messages/support/text.hpp"
+#include "messages/types/invitation.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/text/protocol_choice.hpp"
@@ -61,6 +64,57 @@ Result<KeyOutcome> apply_key_change(const Globals& globals, Live& live, const Ch
     if (!now) return now.error();
     live.directory = std::move(*now);
   }
+}
+
+Result<std::set<KeyId>> account_keys(const Globals& globals, const Live& live) {
+  if (live.client->welcome().node_level < Level{12})
+    return Error{Errc::level_too_low, "this node cannot list the accounts: upgrade it"};
+  const auto reply =
+      ask<replies::DirectoryPart>(globals, *live.client, QueryKind::directory, "accounts");
+  if (!reply) return reply.error();
+  if (!reply->accounts || reply->version != live.directory.version)
+    return Error{Errc::busy, "the directory changed in the meantime: try again"};
+  return std::set<KeyId>(reply->accounts->begin(), reply->accounts->end());
+}
+
+std::string person_line(const Directory& directory, const Person& person) {
+  const Establishment* hospital = directory.establishment(person.establishment);
+  const Site* site = directory.site(person.site);
+  return fmt::format("{}\t{}\t{}", person.id.value, on_one_line(person.name),
+                     hospital ? hospital->name
+                     : site   ? site->name
+                              : "");
+}
+
+int revoke_accounts(const Globals& globals) {
+  const auto live = ask_for_directory(globals, true);
+  if (!live) return complain(live.error());
+  const auto accounts = account_keys(globals, *live);
+  if (!accounts) return complain(accounts.error());
+  Directory next = live->directory;
+  ++next.version;
+  std::set<PersonId> owners;
+  std::size_t count = 0;
+  for (Key& key : next.keys) {
+    if (key.revoked || !(accounts->contains(key.id) || is_invitation(key))) continue;
+    if (key.is_good(utc_now())) owners.insert(key.person);
+    key.revoked = true;
+    ++count;
+  }
+  keep_administrator(next, live->client->welcome().key, utc_now());
+  // Printed first: after a lost reply, a repeat would find nobody.
+  for (const PersonId id : owners) {
+    const Person& owner = *next.person(id);
+    tell(globals, {{"person", id.value}, {"name", owner.name}}, person_line(next, owner));
+  }
+  if (!std::cout.flush())
+    return complain(bad_value("the output cannot be written: nothing is revoked"));
+  if (count > 0) {
+    const auto sent = send_directory(globals, live->place, *live->client, next);
+    if (!sent) return complain(sent.error());
+  }
+  std::cerr << "accounts and invitations revoked: " << count << '\n';
+  return Exit::ok;
 }
 
 Result<void> require_level(const client::Client& client, Level level, std::string_view needs) {

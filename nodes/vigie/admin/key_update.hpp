@@ -1,6 +1,8 @@
 // Sends the change of one key to the federation, in the way that its level allows.
 #pragma once
 
+#include <set>
+
 #include "nodes/vigie/common/live_directory.hpp"
 
 namespace vigie::cli {
@@ -15,6 +17,13 @@ struct KeyOutcome {
 /// From level 9 on, only the change is sent. Below, the whole directory is, and `live` is fetched
 /// again if the directory changed in the meantime.
 Result<KeyOutcome> apply_key_change(const Globals& globals, Live& live, const ChangeKey& change);
+
+/// The keys of `live` that are board accounts. @errors busy: the directory has changed meanwhile.
+Result<std::set<KeyId>> account_keys(const Globals& globals, const Live& live);
+/// The id, the name, and the hospital or centre, between tabs: a line for `vigie invite --list`.
+std::string person_line(const Directory& directory, const Person& person);
+/// `vigie key revoke --accounts`. @return The exit code.
+int revoke_accounts(const Globals& globals);
 
 /// @param needs Begins the error, such as "tokens need". @errors level_too_low.
 Result<void> require_level(const client::Client& client, Level level, std::string_view needs);

@@ -54,9 +54,20 @@ void print_erasure(const Globals& globals, const replies::Status& status) {
             : site.mode == replies::CentreMode::connected ? "in progress"
                                                           : "pending, the centre is " + mode;
   }
+  if (!status.erasure_index) text = "Nothing has been erased.";
+  const std::uint32_t overdue = status.idle ? status.idle->beyond_retention : 0;
+  if (overdue > 0) {
+    text += fmt::format(
+        "\nUnsettled exams that are KEPT BEYOND the retention period: {}. Ask the duty head to "
+        "settle them: `vigie exams idle`, `vigie exams due`, ops/docs/runbook-idle-exams.md.",
+        overdue);
+  }
   tell(globals,
-       {{"erasure_index", status.erasure_index.value}, {"complete", is_complete}, {"sites", sites}},
-       status.erasure_index ? text : "Nothing has been erased.");
+       {{"erasure_index", status.erasure_index.value},
+        {"complete", is_complete},
+        {"sites", sites},
+        {"beyond_retention", status.idle ? Json(overdue) : Json()}},
+       text);
 }
 
 /// Waits until every centre has completed it, at most `wait_s` seconds, and prints the state.
@@ -65,7 +76,7 @@ int report_erasure(const Globals& globals, client::Client& client, int wait_s) {
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds{wait_s};
   while (true) {
     // A centre that is cut off does not know the latest erasure, so the query is linearizable.
-    const auto status = ask<replies::Status>(globals, client, QueryKind::status, {}, true);
+    const auto status = ask<replies::Status>(globals, client, QueryKind::status, "idle", true);
     const bool is_complete = status && is_erasure_complete(*status);
     if (is_complete || is_stopped() || std::chrono::steady_clock::now() >= deadline) {
       if (!status) return complain(status.error());
@@ -519,7 +530,9 @@ void add_patient(CLI::App& app, Globals& globals, int& code) {
                              set_objection),
                         *flags);
 
-  add("status", "show which centres have completed the latest erasure\nExit code 75: not all have.",
+  add("status",
+      "show which centres have completed the latest erasure\nExit code 75: not all have. Also "
+      "counts the unsettled exams that have outlasted the retention period.",
       show_erasure)
       ->add_option("--wait", flags->status_wait_s, "seconds to wait for the centres (default 0)")
       ->check(CLI::Range(0, 86'400));

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "config/settings/values.hpp"
+#include "messages/workflow/extension.hpp"
 #include "nodes/link/api_token.hpp"
 #include "nodes/vigie/admin/key_update.hpp"
 #include "nodes/vigie/common/hours.hpp"
@@ -14,8 +15,6 @@
 
 namespace vigie::cli {
 namespace {
-
-constexpr int token_days_max = 731;
 
 struct TokenFlags {
   std::string person, role, until;
@@ -51,7 +50,7 @@ Result<ChangeKey> token_limits(const TokenFlags& flags) {
   }
   const auto until = settings::parse_day_or_moment(flags.until);
   const UtcTime now = utc_now();
-  if (!until || *until <= now || *until > now + 24_h * token_days_max) {
+  if (!until || *until <= now || *until > now + 24_h * presentation::token_days_max) {
     return bad_value("--until " + flags.until + ": expected a date within two years, such as " +
                      settings::date_text(now + 24_h * 365));
   }

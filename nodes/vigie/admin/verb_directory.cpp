@@ -1,6 +1,7 @@
 // vigie directory check|show|diff|apply: the directory as a file, and the one that the federation
 // has.
 #include <fmt/core.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <iostream>
@@ -11,7 +12,9 @@
 #include "config/settings/directory_file.hpp"
 #include "config/zones/zones.hpp"
 #include "messages/codec/directory_codec.hpp"
+#include "messages/types/invitation.hpp"
 #include "messages/types/node/identities.hpp"
+#include "messages/workflow/extension.hpp"
 #include "nodes/vigie/admin/key_update.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
@@ -105,16 +108,54 @@ int show(const Globals& globals) {
 }
 
 void warn_of_revocations(const Directory& live, const Directory& wanted) {
-  for (const Person& person : live.people) {
-    if (person.is_retired() || wanted.person(person.id)) continue;
-    std::cerr << "warning: the file omits " << person.name
-              << ": applying it revokes their keys, tokens and accounts permanently\n";
-  }
   for (const Key& key : wanted.keys) {
     const Key* known = key.person && !key.revoked ? live.key_with(key.key) : nullptr;
     if (!known || !known->revoked) continue;
     std::cerr << "warning: key " << key.id.value << " stays revoked: its owner needs a new one\n";
   }
+  for (Key key : live.keys) {
+    const Person* owner = wanted.person(key.person);
+    const bool was_revoked = std::exchange(key.revoked, false);
+    if (!was_revoked || !key.is_good(utc_now()) || is_invitation(key)) continue;
+    if (!owner || owner->is_retired() || wanted.key_with(key.key)) continue;
+    std::cerr << "warning: the file omits the revoked key " << key.id.value
+              << ": an older file could then make it valid again\n";
+  }
+}
+
+/// Whose access the file ends or shortens: on purpose, or because it predates a change.
+std::vector<std::string> lost_access(const Directory& live, const Directory& wanted, Level level) {
+  std::vector<std::string> losses;
+  for (const auto& [what, was, is] : presentation::earlier_ends(live, wanted)) {
+    losses.push_back(fmt::format("shortens {}, from {} to {}{}", what, moment_text(was),
+                                 moment_text(is), is <= utc_now() ? ": IT ENDS AT ONCE" : ""));
+  }
+  const char* effect = room::levels::keeps_identities(level)
+                           ? ": applying it revokes their keys, tokens and accounts permanently"
+                           : "";
+  for (const Person& person : live.people) {
+    if (!person.is_retired() && !wanted.person(person.id))
+      losses.push_back("omits " + person.name + effect);
+  }
+  for (const Key& key : live.keys) {
+    const Person* owner = wanted.person(key.person);
+    if (!owner || !key.is_good(utc_now()) || is_invitation(key) || wanted.key_with(key.key))
+      continue;
+    losses.push_back(fmt::format("omits key {} of {}: IT ENDS AT ONCE", key.id.value, owner->name));
+  }
+  return losses;
+}
+
+/// Scripts are not asked: since the first release, they may apply a file of any version.
+bool confirms_old_file(const Globals& globals, std::uint32_t version, std::uint32_t live_version) {
+  if (globals.json || !::isatty(STDIN_FILENO) || !::isatty(STDOUT_FILENO)) return true;
+  std::cout << "The file has version " << version << ", but the directory is at " << live_version
+            << ": it may undo extensions or invitations.\n"
+               "Take away the access that the warnings name? [y/N] "
+            << std::flush;
+  std::string answer;
+  std::getline(std::cin, answer);
+  return answer == "y" || answer == "Y" || answer == "yes";
 }
 
 /// What `wanted` would change in `live`. @errors also: it is another federation's.
@@ -127,7 +168,10 @@ Result<settings::DirectoryDiff> compare(const Directory& live, const Directory& 
   }
   const bool keeps_history = room::levels::keeps_identities(level);
   auto found = settings::diff_directory(live, wanted, keeps_history);
-  if (found && keeps_history) warn_of_revocations(live, wanted);
+  if (!found) return found;
+  for (const std::string& loss : lost_access(live, wanted, level))
+    std::cerr << "warning: the file " << printable(loss) << '\n';
+  if (keeps_history) warn_of_revocations(live, wanted);
   return found;
 }
 
@@ -190,6 +234,11 @@ int apply(const Globals& globals, const std::string& file, bool is_dry, bool ane
     std::cout << diff_text(*found) << std::flush;
   }
   if (!is_dry && (anew || !found->is_empty())) {
+    const std::uint32_t version = checked->directory.version;
+    const bool may_undo = version != live.version && !lost_access(live, wanted, level).empty();
+    if (may_undo && !confirms_old_file(globals, version, live.version))
+      return complain(bad_value("nothing was applied: start from `vigie directory show`")),
+             Exit::usage;
     return carry_out(globals, now->place, *now->client, wanted, std::move(row));
   }
   if (globals.json || is_dry) {
@@ -262,7 +311,10 @@ void add_directory(CLI::App& app, Globals& globals, int& code) {
       "replace the live directory with a file (administrator)\nChecks the file and "
       "prints the changes first. Exit 75: the directory changed in the meantime.");
   auto is_dry = std::make_shared<bool>(false);
-  add_required(*a, "FILE", *file, "a directory.toml; its `version` is ignored");
+  add_required(
+      *a, "FILE", *file,
+      "a directory.toml; a terminal asks before one of another `version` omits a person or a key, "
+      "or brings an end forward");
   auto anew = std::make_shared<bool>(false);
   a->add_flag("--dry-run", *is_dry, "check the file and print the changes, but do not apply it");
   a->add_flag(

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "config/settings/values.hpp"
+#include "messages/workflow/extension.hpp"
 #include "nodes/link/curve.hpp"
 #include "nodes/vigie/admin/key_update.hpp"
 #include "nodes/vigie/common/hours.hpp"
@@ -65,13 +66,6 @@ Result<void> read_date(const char* flag, const std::string& typed, std::optional
                    "2026-11-22T18:00+01:00");
 }
 
-/// In a year, at noon: no guard ends with it. The same all day long, so that who says it twice
-/// changes nothing.
-UtcTime in_a_year() {
-  const UtcTime now = utc_now();
-  return now - Millis{now.value % (24_h).value} + 24_h * 365 + 12_h;
-}
-
 Result<ChangeKey> change_of(const ConfirmFlags& flags) {
   ChangeKey wish;
   const auto key = public_key(flags.key);
@@ -82,7 +76,7 @@ Result<ChangeKey> change_of(const ConfirmFlags& flags) {
     return bad_value("--role " + flags.role +
                      ": no such role; `vigie directory show` lists each person's");
   }
-  std::optional<UtcTime> until = in_a_year();
+  std::optional<UtcTime> until = presentation::in_a_year(utc_now());
   if (auto read = read_date("--from", flags.from, wish.from); !read) return read.error();
   if (auto read = read_date("--until", flags.until, until); !read) return read.error();
   wish.until = *until;
@@ -361,11 +355,18 @@ void add_key(CLI::App& app, Globals& globals, int& code) {
       "again. Its owner must generate a new one. If no administrator would have a permanent "
       "key, yours becomes permanent.");
   auto which = std::make_shared<std::string>();
-  add_required(*out, "KEY", *which,
-               "the key's id, or the public key as for `confirm`; may be a centre's key");
+  out->add_option("KEY", *which,
+                  "the key's id, or the public key as for `confirm`; may be a centre's key");
   auto is_now = std::make_shared<bool>(false);
   out->add_flag("--now", *is_now, "revoke a centre's key even if its node still uses it");
-  out->callback([&, which, is_now] { code = revoke(globals, *which, *is_now); });
+  auto* all = out->add_flag("--accounts",
+                            "revoke EVERY board account and invitation, and print the people to "
+                            "invite again with `vigie invite --list`")
+                  ->excludes("KEY");
+  out->callback([&, which, is_now, all] {
+    if (!*all && which->empty()) throw CLI::RequiredError("KEY");
+    code = all->as<bool>() ? revoke_accounts(globals) : revoke(globals, *which, *is_now);
+  });
 }
 
 }  // namespace vigie::cli

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <tuple>
 #include <utility>
 
 #include "messages/support/text.hpp"
@@ -11,10 +12,13 @@
 namespace vigie::cli {
 namespace {
 
-std::pair<bool, Urgency> rank_of_row(const replies::ExamRow& row) {
+std::tuple<bool, bool, Urgency> rank_of_row(const replies::ExamRow& row) {
   const bool is_finished = row.state == ExamState::validated || row.state == ExamState::delivered ||
                            row.state == ExamState::closed || is_ended_unread(row.state);
-  return {is_finished && row.tasks.empty(), row.urgency};
+  const bool is_vital = row.state != ExamState::held &&
+                        std::ranges::count(row.flags, flag_name(VitalCue::procedure)) > 0;
+  return {row.idle_since.has_value(), is_finished && row.tasks.empty(),
+          is_vital ? Urgency::p0 : row.urgency};
 }
 
 /// "p0 1, p1 0, p2 20000, p3 0"

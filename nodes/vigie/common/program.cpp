@@ -4,7 +4,11 @@
 
 #include <CLI/CLI.hpp>
 #include <iostream>
+#include <map>
 #include <sstream>
+
+#include "messages/support/misspelling.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -57,6 +61,51 @@ class HelpPage : public CLI::Formatter {
   }
 };
 
+/// Other programs' words for the subcommands of `vigie`.
+bool is_synonym(const std::string& typed, const std::string& subcommand) {
+  static const std::map<std::string, std::string> synonyms = {
+      {"list", "exams"},  {"ls", "exams"},      {"queue", "exams"},
+      {"show", "exam"},   {"get", "exam"},      {"describe", "exam"},
+      {"find", "search"}, {"health", "status"}, {"info", "status"}};
+  const auto at = synonyms.find(typed);
+  return at != synonyms.end() && at->second == subcommand;
+}
+
+/// The subcommands of `parent` that resemble `typed`, then those of that name one level below.
+std::vector<std::string> meant_commands(const CLI::App& parent, const std::string& path,
+                                        const std::string& typed) {
+  std::vector<std::string> meant, nested;
+  for (const CLI::App* one : parent.get_subcommands({})) {
+    const std::string& name = one->get_name();
+    const bool is_prefix = typed.size() >= 3 && name.starts_with(typed);
+    if (is_prefix || is_synonym(typed, name) || support::is_misspelling(typed, name))
+      meant.push_back(path + ' ' + name);
+    for (const CLI::App* below : one->get_subcommands({})) {
+      if (below->get_name() == typed) nested.push_back(path + ' ' + name + ' ' + typed);
+    }
+  }
+  meant.insert(meant.end(), nested.begin(), nested.end());
+  return meant;
+}
+
+/// @return False if the command line has another fault.
+bool report_unknown_subcommand(const CLI::App& app) {
+  const auto unknown = app.remaining(true);
+  if (unknown.empty()) return false;
+  const CLI::App* parent = &app;
+  std::string path = "vigie";
+  while (!parent->get_subcommands().empty()) {
+    parent = parent->get_subcommands().front();
+    path += ' ' + parent->get_name();
+  }
+  const auto meant = meant_commands(*parent, path, unknown.front());
+  if (parent != &app && meant.empty()) return false;
+  std::cerr << "vigie: unknown subcommand \"" << unknown.front() << "\"; see " << path
+            << " --help\n";
+  if (!meant.empty()) std::cerr << "Did you mean:\n  " << support::join(meant, "\n  ") << '\n';
+  return true;
+}
+
 }  // namespace
 
 void begin_program(CLI::App& app, const std::string& version) {
@@ -90,11 +139,7 @@ int run_program(CLI::App& app, Globals& globals, const int& code, int argc, char
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& error) {
-    const auto unknown = app.remaining();
-    if (app.get_subcommands().empty() && !unknown.empty()) {
-      std::cerr << "vigie: unknown subcommand \"" << unknown.front() << "\"; see vigie --help\n";
-      return Exit::usage;
-    }
+    if (report_unknown_subcommand(app)) return Exit::usage;
     return app.exit(error) == 0 ? Exit::ok : Exit::usage;
   }
   return code;

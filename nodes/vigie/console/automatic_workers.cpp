@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "messages/types/protocol/assignment_events.hpp"
+#include "messages/types/protocol/request_rank.hpp"
 #include "messages/workflow/protocols.hpp"
 #include "nodes/vigie/console/worker.hpp"
 #include "nodes/vigie/text/offer.hpp"
@@ -215,10 +216,12 @@ class Regulating final : public Robot {
   void work(BootTime now) override {
     std::vector<std::shared_ptr<const ExamCard>> due;
     for (const auto& [exam, waiting] : waiting_) {
-      const bool has_room = due.size() + session_->unanswered() < unanswered_max;
-      if (now >= waiting.due && has_room) due.push_back(waiting.card);
+      if (now >= waiting.due) due.push_back(waiting.card);
     }
+    std::ranges::sort(due,
+                      [](const auto& a, const auto& b) { return is_regulated_before(*a, *b); });
     for (const auto& card : due) {
+      if (session_->unanswered() >= unanswered_max) break;
       waiting_.erase(card->exam);
       session_->send(Claim{card->exam}, [this, card](const Answer& answer) {
         if (answer.code == Errc::ok) judge(*card);
@@ -238,7 +241,7 @@ class Regulating final : public Robot {
     accept.exam = card.exam;
     accept.relevance = "pertinent";
     accept.protocol = protocol->code;
-    accept.urgency = protocol->vital ? Urgency::p0 : card.urgency;
+    accept.urgency = protocol->vital ? Urgency::p0 : presentation::proposed_urgency(card);
     if (card.modality == Modality::unknown) accept.modality = protocol->modality;
     if (card.region == Region::unknown) accept.region = protocol->region;
     session_->send(accept, [this, accept](const Answer& answer) {

@@ -180,6 +180,7 @@ void Console::show(const replies::ExamDetail& exam) {
   note_printed(exam);
   note_result(exam);
   note_answers(exam);
+  if (exam.has(TaskKind::identity)) printed_revisions_[exam.id] = exam.revision;
   on_shown(exam);
 }
 
@@ -361,14 +362,23 @@ void Console::warn_of_key_expiry() {
   const auto warn = [this](UtcTime until) {
     const std::string text = presentation::key_expiry_warning(until, utc_now(), Language::french);
     if (std::exchange(key_warning_, text) == text || text.empty()) return;
-    emit("key_expiring", {{"until_ms", until.value}}, text);
+    emit("key_expiring", {{"until_ms", until.value}}, text + " Échéance : " + moment_text(until));
   };
   const bool is_first = !std::exchange(ask_key_at_, client_->now() + 1_min);
-  if (is_first) return warn(client_->welcome().key_until);
+  if (is_first) warn(client_->welcome().key_until);
   // The key's date may have changed since the welcome.
   client_->query(QueryKind::directory, "key=own", [this, warn](const QueryReply& reply) {
     const auto key = replies::read<replies::DirectoryPart>(json_in(reply));
     warn({key.until_ms.value_or(client_->welcome().key_until.value)});
+    if (!key.expiries) return;
+    const auto printed = std::exchange(right_warnings_, {});
+    for (const replies::Expiry& row : *key.expiries) {
+      const std::string text = presentation::own_expiry_warning(row, utc_now(), Language::french) +
+                               " Échéance : " + moment_text(row.until);
+      right_warnings_.push_back(text);
+      if (std::ranges::count(printed, text) > 0) continue;
+      emit("right_expiring", {{"kind", name_of(row.kind)}, {"until_ms", row.until.value}}, text);
+    }
   });
 }
 

@@ -382,6 +382,16 @@ void Console::remind_of_critical(const std::string& exam, Role role) const {
   });
 }
 
+void Console::show_identity_first(ExamId id, const std::function<void(bool)>& then) {
+  query_open_or_closed({0, QueryKind::exam, place_.exam(id), {}}, [this, id](const Json& reply) {
+    const auto exam = replies::read<replies::ExamDetail>(reply);
+    show(exam);
+    printed_revisions_[id] = exam.revision;
+    emit_usage(exam.exam + " : vérifiez l'identité ci-dessus, puis répétez la commande");
+  });
+  if (then) then(false);
+}
+
 void Console::execute(client::Session& session, Result<Command> typed,
                       std::function<void(bool)> then) {
   if (const auto* call = command_as<RecordCall>(typed)) return record_call(session, *call, then);
@@ -391,6 +401,27 @@ void Console::execute(client::Session& session, Result<Command> typed,
     return record_call(session, {closing->exam, closing->reason}, then);
   if (closing && closing->task == TaskKind::unread_answer)
     std::get<CloseTask>(*typed).seen = printed_answers_[closing->exam];
+  // Forgotten only after a success: a retry without it would settle a mark that was never printed.
+  const auto take_printed = [this, &then](ExamId exam) {
+    then = [this, exam, next = then](bool is_done) {
+      if (is_done) printed_results_.erase(exam);
+      if (next) next(is_done);
+    };
+    const auto printed = printed_results_.find(exam);
+    return printed == printed_results_.end() ? LogIndex{} : printed->second;
+  };
+  if (closing && closing->task == TaskKind::critical_result)
+    std::get<CloseTask>(*typed).seen = take_printed(closing->exam);
+  if (const auto* ack = command_as<AckCritical>(typed))
+    std::get<AckCritical>(*typed).seen = take_printed(ack->exam.id);
+  if (closing && closing->same_patient) {
+    const auto printed = printed_revisions_.find(closing->exam);
+    if (printed != printed_revisions_.end()) {
+      std::get<CloseTask>(*typed).revision = printed->second;
+    } else if (is_interactive()) {
+      return show_identity_first(closing->exam, then);
+    }
+  }
   if (const auto* call = command_as<TellResult>(typed)) return tell_result(session, *call, then);
   const auto* revision = typed ? std::get_if<ReviseReport>(&*typed) : nullptr;
   if (typed && revision && typing_) {

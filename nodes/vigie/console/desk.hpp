@@ -178,6 +178,8 @@ class Console : public Worker {
   /// Asks the waiting room, then the archive.
   void query_open_or_closed(Query query, OnReply<Json> then);
   void show(const replies::ExamDetail& exam);
+  /// Instead of confirming an identity that this console has not printed.
+  void show_identity_first(ExamId id, const std::function<void(bool)>& then);
   /// Asks this centre what it keeps of theirs, and tells.
   void look_at_kept();
   void tell_filed(const replies::KeptReport& report, const replies::ExamDetail& exam, Json row);
@@ -223,8 +225,9 @@ class Console : public Worker {
     bool has_grown = false;  ///< since the first of them were printed
   };
   std::map<ExamId, PrintedInstructions> printed_instructions_;
-  std::map<ExamId, LogIndex> printed_results_;  ///< for TellResult::seen
-  std::map<ExamId, LogIndex> printed_answers_;  ///< for CloseTask::seen
+  std::map<ExamId, LogIndex> printed_results_;         ///< for TellResult::seen
+  std::map<ExamId, LogIndex> printed_answers_;         ///< for CloseTask::seen
+  std::map<ExamId, std::uint32_t> printed_revisions_;  ///< by `voir`, for `identifier`
   std::optional<DueWaits> waits_;
   BootTime ask_waits_at_, waits_rest_until_;
   bool is_asking_waits_ = false;
@@ -234,7 +237,8 @@ class Console : public Worker {
   Console* host_ = nullptr;
   std::string confirmation_text_;  ///< as last printed
   BootTime ask_confirmation_at_;
-  std::string key_warning_;  ///< as last printed
+  std::string key_warning_;                  ///< as last printed
+  std::vector<std::string> right_warnings_;  ///< likewise
   BootTime ask_key_at_;
   BootTime ask_status_at_;
   bool is_asking_status_ = false;

@@ -8,6 +8,7 @@
 #include "messages/hl7/orders/match.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/protocol/request_rank.hpp"
 #include "messages/workflow/actions.hpp"
 #include "messages/workflow/protocols.hpp"
 #include "messages/workflow/risks.hpp"
@@ -231,9 +232,8 @@ void RegulatorConsole::list_tasks() {
 std::vector<std::shared_ptr<const ExamCard>> RegulatorConsole::cards_waiting() const {
   std::vector<std::shared_ptr<const ExamCard>> all;
   for (const auto& [exam, card] : waiting_) all.push_back(card);
-  std::stable_sort(all.begin(), all.end(), [](const auto& a, const auto& b) {
-    return std::tuple(a->urgency, a->received_at) < std::tuple(b->urgency, b->received_at);
-  });
+  std::stable_sort(all.begin(), all.end(),
+                   [](const auto& a, const auto& b) { return is_regulated_before(*a, *b); });
   return all;
 }
 
@@ -372,7 +372,7 @@ void RegulatorConsole::accept_typed(std::string code, const replies::ExamDetail&
   accept.instructions = take_instructions(code);
   if (code.find('=') != code.npos && !protocol_named(*place_.directory, code))
     return emit_usage("allergie=, reins=, implant= et grossesse= prennent oui, non ou inconnu");
-  accept.urgency = claimed_->urgency;
+  accept.urgency = presentation::proposed_urgency(*claimed_);
   const auto blank = code.rfind(' ');
   const bool is_named = protocol_named(*place_.directory, code) != nullptr;
   if (!is_named && blank != std::string::npos) {

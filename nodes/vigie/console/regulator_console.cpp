@@ -3,6 +3,7 @@
 #include <CLI/CLI.hpp>
 #include <utility>
 
+#include "messages/types/node/relevance.hpp"
 #include "messages/workflow/order_view.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
@@ -92,8 +93,9 @@ void RegulatorConsole::print_pair_notice(const Event& event, bool is_given) {
   const Alert alert = with_waits(event, alerts_.take(event));
   if (print_if_removed(event, is_given) || alert == Alert::none) return;
   // A change to a waiting request prints the request itself again, in happened().
-  const bool is_change = event.kind == EventKind::request_amended ||
-                         (event.kind == EventKind::urgency_set && !presentation::asks_vital(event));
+  const bool is_change =
+      (event.kind == EventKind::request_amended && event.text != critical_analyte_text) ||
+      (event.kind == EventKind::urgency_set && !presentation::asks_vital(event));
   if (!is_change || event.state != ExamState::requested) print_alert(event, alert);
 }
 
@@ -101,7 +103,8 @@ void RegulatorConsole::print_alert(const Event& event, Alert alert) {
   const Ring pair_alert = pair_ring_of(event, alert, place_, role_);
   emit("rings", pair_alert.row, pair_alert.text);
   emit_number_to_call(event, role_);
-  if (event.kind == EventKind::request_amended && event.card) {
+  if (event.kind == EventKind::request_amended && event.card &&
+      event.state != ExamState::requested) {
     ExamCard card = *event.card;
     if (card.unacked == Concerns::of(Concern::other)) {  // late text, which is no stop
       card.flags = ExamFlag{static_cast<std::uint32_t>(card.flags) &

@@ -59,12 +59,12 @@ void remove_old(const fs::path& folder, const std::string& site, std::size_t kee
   for (; all.size() > keep; all.erase(all.begin())) fs::remove(all.front(), ignored);
 }
 
-/// For the node, which shows when the last backup was made
-/// (vigie_storage_last_backup_timestamp_seconds).
-void leave_mark(const fs::path& data, UtcTime now) {
-  const auto written =
-      files::replace(data.string() + ".backup", std::to_string(now.value / 1000) + '\n',
-                     {.permissions = fs::perms(0644)});
+/// For the node, which shows when the last backup was made, and watches the space in its folder.
+void leave_mark(const fs::path& data, UtcTime now, const fs::path& backup) {
+  const std::string folder = fs::absolute(backup).parent_path();
+  const auto written = files::replace(data.string() + ".backup",
+                                      std::to_string(now.value / 1000) + '\n' + folder + '\n',
+                                      {.permissions = fs::perms(0644)});
   if (written) return;
   std::cerr << "vigie: " << written.error().what
             << ". The backup is valid, but the node's metrics will not show it\n";
@@ -118,7 +118,7 @@ int back_up(const Globals& globals, const BackupFlags& flags) {
   if (is_folder) place /= file_name_of(site, now);
   const auto head = write_to(place, *to, **journal, now, *node_key);
   if (!head) return complain(head.error());
-  leave_mark(*folder, now);
+  leave_mark(*folder, now, place);
   if (flags.keep > 0) remove_old(flags.file, site, flags.keep);
   if (!head->signer) {
     std::cerr << "vigie: warning: the backup is not signed, because no valid site.toml names "

@@ -7,6 +7,7 @@
 #include <iostream>
 #include <map>
 #include <random>
+#include <sstream>
 
 #include "messages/codec/stored_reports_codec.hpp"
 #include "messages/support/text.hpp"
@@ -24,14 +25,20 @@ namespace {
 struct RecoverFlags {
   std::string dir, key, settings;
   std::vector<std::string> lost;
+  bool is_dry_run = false;
+};
+
+struct RecoveryPlan {
+  RecoveryKeys keys;
+  std::vector<std::string> lost;
+  std::string losses;  ///< for the operator
 };
 
 std::string joined(const std::vector<std::string>& names) {
   return names.empty() ? "none" : support::join(names, ", ");
 }
 
-/// On standard error, like the question that follows it.
-void print_possible_losses(const storage::Journal& journal, const room::Room& room) {
+std::string possible_losses(const storage::Journal& journal, const room::Room& room) {
   const storage::Recovered& found = journal.recovered();
   const std::string& site = found.identity.site;
   std::map<std::string, std::string> open;
@@ -47,7 +54,7 @@ void print_possible_losses(const storage::Journal& journal, const room::Room& ro
   const auto stored = journal.value(codec::stored_reports_key);
   const std::size_t reports =
       stored && *stored ? codec::decode_stored_reports(**stored).reports.size() : std::size_t{0};
-  std::ostream& out = std::cerr;
+  std::ostringstream out;
   out << site << " of " << found.identity.federation << " has the log up to index "
       << found.last_index.value << ", " << moment_text(room.state().utc())
       << ".\nOrders and reports acknowledged after that time may be lost.\nNot yet delivered: "
@@ -61,6 +68,7 @@ void print_possible_losses(const storage::Journal& journal, const room::Room& ro
     out << "WARNING: this machine's clock (" << moment_text(utc_now())
         << ") is earlier than the log. Set it first, or exam numbers may be issued twice.\n";
   }
+  return out.str();
 }
 
 /// The operator must name exactly the `lost` centres, with --lost or at the terminal.
@@ -114,9 +122,9 @@ Result<LocalKeys> local_keys(const RecoverFlags& flags, const std::filesystem::p
   return local;
 }
 
-/// Checks the keys, prints what is at stake and has it confirmed. Changes nothing.
-Result<RecoveryKeys> decide(const storage::Journal& journal, const RecoverFlags& flags,
-                            const std::filesystem::path& data) {
+/// Checks the keys, and finds what is at stake. Changes nothing.
+Result<RecoveryPlan> plan_recovery(const storage::Journal& journal, const RecoverFlags& flags,
+                                   const std::filesystem::path& data) {
   const std::string& site = journal.recovered().identity.site;
   const auto local = local_keys(flags, data, site);
   if (!local) return local.error();
@@ -124,14 +132,12 @@ Result<RecoveryKeys> decide(const storage::Journal& journal, const RecoverFlags&
   if (!replayed) return replayed.error();
   const Directory& directory = replayed->room.directory();
   auto keys = check_recovery_keys(directory, site, *local);
-  if (!keys) return keys;
-  print_possible_losses(journal, replayed->room);
+  if (!keys) return keys.error();
+  std::string losses = possible_losses(journal, replayed->room);
   if (const std::string work = local_work_text(data); !work.empty()) {
-    std::cerr << "Leave in place " << work << ". The node hands them over after the recovery.\n";
+    losses += "Leave in place " + work + ". The node hands them over after the recovery.\n";
   }
-  for (const std::string& warning : keys->warnings) std::cerr << "Warning: " << warning << '\n';
-  if (auto sure = confirm(flags, other_centres(directory, site)); !sure) return sure.error();
-  return keys;
+  return RecoveryPlan{std::move(*keys), other_centres(directory, site), std::move(losses)};
 }
 
 /// One line for each key with which a centre is accepted from now on.
@@ -160,8 +166,16 @@ int recover(const Globals& globals, const RecoverFlags& flags) {
   if (!folder) return complain(folder.error());
   const auto seen = open_journal_folder(flags.dir);
   if (!seen) return complain(seen.error());
-  const auto keys = decide(**seen, flags, *folder);
-  if (!keys) return complain(keys.error());
+  const auto plan = plan_recovery(**seen, flags, *folder);
+  if (!plan) return complain(plan.error());
+  std::cerr << plan->losses;  // like the question that follows
+  for (const std::string& warning : plan->keys.warnings)
+    std::cerr << "Warning: " << warning << '\n';
+  if (flags.is_dry_run) {
+    tell(globals, {{"lost", plan->lost}, {"losses", plan->losses}}, "Nothing was changed.");
+    return Exit::ok;
+  }
+  if (const auto sure = confirm(flags, plan->lost); !sure) return complain(sure.error());
   // From here on no node can begin with it. Opened before, it would count as used.
   const auto journal = storage::open_rocks(folder->string(), storage::OpenMode::write,
                                            (*seen)->recovered().identity);
@@ -177,7 +191,7 @@ int recover(const Globals& globals, const RecoverFlags& flags) {
   const std::vector<std::string> lost =
       other_centres(replayed->room.directory(), found.identity.site);
   SingleNodeRecovery survivor(found, std::move(replayed->room), last_term(**journal));
-  auto batch = survivor.go_on(*known, std::random_device{}(), utc_now(), keys->new_key);
+  auto batch = survivor.go_on(*known, std::random_device{}(), utc_now(), plan->keys.new_key);
   if (!batch) return complain(batch.error());
   if (const auto written = (*journal)->write(*batch); !written) return complain(written.error());
   const std::string generation = to_text(*batch->generation);
@@ -211,6 +225,7 @@ void add_recover(CLI::App& app, Globals& globals, int& code) {
   subcommand
       ->add_option("--lost", flags->lost, "name of a lost centre, instead of the prompt; repeat it")
       ->allow_extra_args(false);
+  subcommand->add_flag("--dry-run", flags->is_dry_run, "only print what may be lost");
   subcommand->add_option(
       "--for", flags->settings,
       "the centre's site.toml, whose keys are checked (default: the one beside the "

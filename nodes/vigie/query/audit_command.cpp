@@ -1,4 +1,6 @@
 // vigie audit: lists, exports and verifies the audit trails of all centres (ops/docs/audit.md).
+#include <unistd.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <iostream>
@@ -12,6 +14,7 @@
 #include "messages/support/timestamps.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/audit/record.hpp"
+#include "nodes/audit/search.hpp"
 #include "nodes/audit/verification.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
@@ -162,68 +165,6 @@ Result<PersonId> audited_person(const Directory& directory, const std::string& t
                        : "several people are named \"" + typed + "\"; pass one of the ids" + ids);
 }
 
-/// One centre's matching lines, fetched page by page.
-class TrailLines {
- public:
-  TrailLines(const audit::Source& source, audit::PageRequest request)
-      : source_(source), request_(std::move(request)) {}
-
-  /// Valid until the call after the next pop(). Nothing: the end, or error().
-  std::optional<audit::Line> front() {
-    while (!error_) {
-      for (; next_ < page_.lines.size(); ++next_) {
-        if (const auto line = audit::parse_line(page_.lines[next_])) return line;
-      }
-      if (page_.is_last) break;
-      fetch();
-    }
-    return std::nullopt;
-  }
-  void pop() { ++next_; }
-  const std::string& centre() const { return source_.name; }
-  std::optional<Error> error() const {
-    if (error_ || damaged_ == 0) return error_;
-    return Error{Errc::corrupt, "some of its lines are damaged: run `vigie audit verify`"};
-  }
-
- private:
-  void fetch() {
-    auto page = source_.read(request_);
-    if (page && !page->is_last && audit::cursor_after(*page) == request_.cursor) {
-      page = Error{Errc::malformed, "its pages do not advance"};
-    }
-    if (!page) {
-      error_ = page.error();
-      return;
-    }
-    page_ = std::move(*page);
-    request_.cursor = audit::cursor_after(page_);
-    damaged_ += page_.damaged;
-    next_ = 0;
-  }
-
-  const audit::Source& source_;
-  audit::PageRequest request_;
-  audit::Page page_;
-  std::size_t next_ = 0;
-  std::uint64_t damaged_ = 0;
-  std::optional<Error> error_;
-};
-
-/// Not every line has the order number, so the search is by the exams that had it at any time.
-Result<std::vector<ExamId>> exams_of_order(const AuditSources& sources, const std::string& order) {
-  std::vector<ExamId> exams;
-  for (const audit::Source& source : sources.trails) {
-    TrailLines lines(source, {.order = order});
-    for (; const auto line = lines.front(); lines.pop()) {
-      if (line->exam && std::ranges::find(exams, line->exam) == exams.end())
-        exams.push_back(line->exam);
-    }
-  }
-  if (exams.size() <= audit::PageRequest::exams_max) return exams;
-  return bad_value("too many exams have had this order number; use --exam");
-}
-
 Result<audit::PageRequest> audit_request(const AuditSources& sources, const AuditOptions& options,
                                          audit::PageRequest request) {
   request.with_reason = options.with_reason;
@@ -244,12 +185,7 @@ Result<audit::PageRequest> audit_request(const AuditSources& sources, const Audi
     }
     request.exams = {*exam};
   }
-  if (!options.order.empty()) {
-    auto exams = exams_of_order(sources, options.order);
-    if (!exams) return exams.error();
-    request.exams = std::move(*exams);
-    if (request.exams.empty()) request.order = options.order;
-  }
+  request.order = options.order;
   return request;
 }
 
@@ -268,23 +204,61 @@ void warn_missing(const std::string& centre, const Error& why) {
             << '\n';
 }
 
-/// Passes the lines of all centres to `output`, oldest first. @return Whether more lines follow.
-bool merge_trails(std::vector<TrailLines>& trails, std::size_t skipped, std::size_t limit,
-                  AuditOutput& output) {
-  for (std::size_t count = 0;; ++count) {
-    TrailLines* from = nullptr;
-    std::optional<audit::Line> oldest;
-    for (TrailLines& trail : trails) {
-      const auto line = trail.front();
-      if (!line || (oldest && oldest->time <= line->time)) continue;
-      oldest = line;
-      from = &trail;
-    }
-    if (!from) return false;
-    if (limit != 0 && count == skipped + limit) return true;
-    if (count >= skipped) output.add(from->centre(), *oldest);
-    from->pop();
+/// Fetches one page from each centre that the search waits for.
+void fetch_pages(const AuditSources& sources, audit::Search& search) {
+  for (const audit::Source& source : sources.trails) {
+    if (const auto request = search.request(source.site))
+      search.take(source.site, source.read(*request));
   }
+}
+
+/// Returns once the first line is found, or none is.
+audit::Search begin_audit_search(const AuditSources& sources, audit::PageRequest request) {
+  std::vector<SiteId> sites;
+  for (const audit::Source& source : sources.trails) sites.push_back(source.site);
+  audit::Search search(request, sites);
+  while (!search.front() && !search.is_done()) {
+    fetch_pages(sources, search);
+    if (!search.needs_oldest_first()) continue;
+    std::cerr << "vigie: oldest first, because a centre runs an earlier release\n";
+    request.newest_first = false;
+    search = {request, sites};
+  }
+  return search;
+}
+
+/// Newest first, what was found is printed every two seconds. @return Whether more lines follow.
+bool print_audit_lines(const AuditSources& sources, audit::Search& search, std::size_t skipped,
+                       std::size_t limit, AuditOutput& output) {
+  std::vector<audit::FoundLine> found;
+  const auto add_found = [&] {
+    if (search.is_newest_first()) audit::sort_newest_first(found);
+    for (const audit::FoundLine& line : std::exchange(found, {})) {
+      const auto source = std::ranges::find(sources.trails, line.site, &audit::Source::site);
+      output.add(source->name, *audit::parse_line(line.text));
+    }
+  };
+  BootTime printed_at = client::boot_now();
+  for (std::size_t count = 0;; fetch_pages(sources, search)) {
+    for (; search.front() && (limit == 0 || count < skipped + limit); ++count) {
+      audit::FoundLine line = search.pop();
+      if (count >= skipped) found.push_back(std::move(line));
+    }
+    if (search.front() || search.is_done()) break;
+    if (!search.is_newest_first()) {
+      add_found();
+    } else if (client::boot_now() - printed_at >= 2_s) {
+      add_found();
+      output.flush_table();
+      printed_at = client::boot_now();
+    }
+  }
+  add_found();
+  return !search.is_done();
+}
+
+int refuse_broad_order() {
+  return complain(bad_value("too many exams have had this order number; use --exam")), Exit::usage;
 }
 
 AuditFormat audit_format(const Globals& globals, const AuditOptions& options) {
@@ -300,29 +274,33 @@ int list_audit(const Globals& globals, const AuditOptions& options) {
     return complain(bad_value("--until is before --from")), Exit::usage;
   const auto sources = open_audit_sources(globals, options.folders);
   if (!sources) return complain(sources.error());
-  const auto request = audit_request(*sources, options, {.from = *from, .until = *until});
+  const AuditFormat format = audit_format(globals, options);
+  const bool is_for_person = format == AuditFormat::table && ::isatty(STDOUT_FILENO);
+  const auto request = audit_request(
+      *sources, options, {.from = *from, .until = *until, .newest_first = is_for_person});
   if (!request) return complain(request.error()), Exit::usage;
 
-  std::vector<TrailLines> trails;
-  for (const audit::Source& source : sources->trails) trails.emplace_back(source, *request);
-  for (TrailLines& trail : trails) {
-    if (!trail.front() && is_forbidden(trail.error())) return refuse_non_auditor();
+  audit::Search search = begin_audit_search(*sources, *request);
+  for (const audit::Source& trail : sources->trails) {
+    if (is_forbidden(search.error(trail.site))) return refuse_non_auditor();
   }
-  const AuditFormat format = audit_format(globals, options);
+  if (search.is_too_broad()) return refuse_broad_order();
   const bool is_paged = format == AuditFormat::table || options.page > 1;
   const std::size_t limit = options.limit == 0 && is_paged ? audit_table_rows : options.limit;
   AuditOutput output(std::cout, format, sources->federation, sources->directory);
-  const bool has_more = merge_trails(trails, (options.page - 1) * limit, limit, output);
+  const bool has_more =
+      print_audit_lines(*sources, search, (options.page - 1) * limit, limit, output);
   std::vector<std::string> missing;
-  for (const TrailLines& trail : trails) {
-    if (trail.error()) missing.push_back(trail.centre());
+  for (const audit::Source& trail : sources->trails) {
+    if (search.error(trail.site)) missing.push_back(trail.name);
   }
   output.finish(missing, has_more);
   if (has_more)
     std::cerr << "vigie: there are more records: use --page " << options.page + 1 << '\n';
-  for (const TrailLines& trail : trails) {
-    if (const auto error = trail.error()) warn_missing(trail.centre(), *error);
+  for (const audit::Source& trail : sources->trails) {
+    if (const auto error = search.error(trail.site)) warn_missing(trail.name, *error);
   }
+  if (search.is_too_broad()) return refuse_broad_order();
   if (!std::cout) return complain({Errc::io_error, "the output could not be written"});
   return missing.empty() ? Exit::ok : Exit::try_again;
 }
@@ -393,10 +371,10 @@ void add_audit(CLI::App& app, Globals& globals, int& code) {
   subcommand->require_subcommand(1);
   auto options = std::make_shared<AuditOptions>();
 
-  auto* list =
-      subcommand->add_subcommand("list",
-                                 "show who saw or changed which exam, oldest first\nExits with "
-                                 "75 if the records of a centre are missing.");
+  auto* list = subcommand->add_subcommand("list",
+                                          "show who saw or changed which exam\nNewest first in a "
+                                          "table on a terminal, otherwise oldest first. Exits with "
+                                          "75 if the records of a centre are missing.");
   auto* exam = list->add_option("--exam", options->exam, "only this exam, by its number");
   list->add_option("--order", options->order, "only the exams with this order number of a hospital")
       ->excludes(exam)

@@ -159,18 +159,24 @@ void AuditOutput::add(const std::string& centre, const audit::Line& line) {
   for (std::string& cell : table_.back()) cell = on_one_line(cell);
 }
 
+void AuditOutput::flush_table() {
+  if (table_.empty()) return;
+  if (!std::exchange(is_empty_, false)) out_ << '\n';
+  table_.insert(table_.begin(), {"TIME (UTC)", "CENTRE", "PERSON", "NAME", "ROLE", "KIND", "WHAT",
+                                 "EXAM", "OUTCOME", "REASON", "DETAIL"});
+  write_table(out_, std::exchange(table_, {}));
+  out_.flush();
+}
+
 void AuditOutput::finish(const std::vector<std::string>& missing, bool has_more) {
   if (format_ == AuditFormat::json) {
     out_ << R"(],"missing":)" << replies::json_text(Json(missing)) << R"(,"more":)"
          << replies::json_text(Json(has_more)) << "}\n";
   } else if (format_ == AuditFormat::fhir) {
     out_ << (is_empty_ ? "}\n" : "]}\n");
-  } else if (format_ == AuditFormat::table && table_.empty()) {
-    out_ << "no records\n";
   } else if (format_ == AuditFormat::table) {
-    table_.insert(table_.begin(), {"TIME (UTC)", "CENTRE", "PERSON", "NAME", "ROLE", "KIND", "WHAT",
-                                   "EXAM", "OUTCOME", "REASON", "DETAIL"});
-    write_table(out_, table_);
+    flush_table();
+    if (is_empty_) out_ << "no records\n";
   }
   out_.flush();
 }

@@ -19,6 +19,8 @@ class AuditOutput {
               const Directory& directory);
 
   void add(const std::string& centre, const audit::Line& line);
+  /// Prints the rows so far as a table of their own, while a long search goes on.
+  void flush_table();
   /// @param missing The centres whose records are absent or incomplete.
   /// @param has_more There is another page.
   void finish(const std::vector<std::string>& missing, bool has_more);

@@ -10,6 +10,10 @@
 namespace vigie::cli {
 namespace {
 
+std::string since_text(UtcTime at) {
+  return utc_now() - at < 24_h ? seconds_text(at) : moment_text(at);
+}
+
 using presentation::ProblemKind;
 
 std::string alert_page(const char* anchor) {
@@ -25,7 +29,8 @@ std::string problem_text(const replies::Status& status, const replies::Problem& 
            local_work_summary(is_other ? *centre->local_room : status.local_room);
   }
   return row.what + (row.urgency ? fmt::format(" ({})", name_of(*row.urgency)) : "") +
-         (row.since ? ", since " + seconds_text(row.since) : "") +
+         (row.since ? ", since " + since_text(row.since) : "") +
+         (row.until ? ", on " + moment_text(*row.until) : "") +
          (row.phone.empty() ? "" : "; phone " + row.phone);
 }
 

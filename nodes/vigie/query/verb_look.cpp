@@ -1,10 +1,14 @@
 // vigie status, exams, exam, why: the node's replies, as tables for people or passed on as JSON.
 #include <fmt/core.h>
+#include <sys/ioctl.h>
+#include <unistd.h>
 
+#include <algorithm>
 #include <iostream>
 
 #include "actors/core/room/visibility.hpp"
 #include "messages/replies/exam.hpp"
+#include "messages/replies/federation.hpp"
 #include "messages/replies/why.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/base/limits.hpp"
@@ -14,6 +18,7 @@
 #include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/common/options.hpp"
 #include "nodes/vigie/common/text_input.hpp"
+#include "nodes/vigie/query/exam_table.hpp"
 #include "nodes/vigie/query/status_problems.hpp"
 #include "nodes/vigie/query/status_source.hpp"
 #include "nodes/vigie/query/status_text.hpp"
@@ -41,6 +46,22 @@ int check_exams(const Globals& globals, client::Client& client) {
   return got->exams.empty() ? int{Exit::ok} : int{try_again};
 }
 
+/// A status counts readers at the node that they are connected to, which after a failover is not
+/// where they work. Nothing changes if the role or the node lacks the query.
+void count_readers_by_post(const Globals& globals, client::Client& client,
+                           replies::Status& status) {
+  const auto federation = ask<replies::FederationState>(globals, client, QueryKind::federation);
+  if (!federation || !federation->in_service) return;
+  for (replies::CentreStatus& row : status.sites) {
+    const auto at =
+        std::ranges::find(federation->centres, row.site, &replies::FederationCentre::site);
+    if (at == federation->centres.end()) continue;
+    const std::uint32_t posted = at->readers.busy + at->readers.free + at->readers.paused;
+    // The others do not know the readers who stay with a cut-off centre.
+    row.readers = at->in_service ? posted : std::max(posted, row.readers);
+  }
+}
+
 int status(const Globals& globals, const StatusOptions& options) {
   const bool check = options.check || options.check_exams;
   const auto place = open_place(globals);
@@ -52,6 +73,8 @@ int status(const Globals& globals, const StatusOptions& options) {
   }
   (void)add_problems(globals, *got);  // a failure is in the list
   const CentreSource& shared = got->freshest();
+  if (!globals.json && ::isatty(STDOUT_FILENO))
+    count_readers_by_post(globals, *shared.client, got->status);
   std::cout << (globals.json ? to_json(got->status).dump(2) + '\n'
                              : status_text(got->status, options.wide, &shared.status));
   if (!check) return Exit::ok;
@@ -66,7 +89,8 @@ int status(const Globals& globals, const StatusOptions& options) {
 std::string known_filter(const Place& place, const std::string& typed) {
   if (typed.empty()) return {};
   const std::string wanted = slug(typed);
-  for (const char* word : {"open", "due", "late", "left", "tasks", "p0", "p1", "p2", "p3"}) {
+  for (const char* word :
+       {"open", "due", "idle", "late", "left", "tasks", "p0", "p1", "p2", "p3"}) {
     if (wanted == word) return word;
   }
   for (int state = 1; state < exam_state_count; ++state) {
@@ -92,8 +116,8 @@ Error no_filter(const std::string& typed) {
     states += ", " + std::string(name_of(static_cast<ExamState>(state)));
   }
   return {Errc::bad_value, '"' + typed +
-                               "\" is not a filter; use open, late, tasks, due, p0 to p3" + states +
-                               ", a hospital's name, an exam number or an order number"};
+                               "\" is not a filter; use open, late, tasks, due, idle, p0 to p3" +
+                               states + ", a hospital's name, an exam number or an order number"};
 }
 
 Result<replies::ExamList> ask_for_exams(const Globals& globals, const std::string& typed) {
@@ -103,8 +127,9 @@ Result<replies::ExamList> ask_for_exams(const Globals& globals, const std::strin
   auto found = ask<replies::ExamList>(globals, *node->client, QueryKind::exams,
                                       known.empty() ? typed : known);
   if (!found && found.error().code == Errc::bad_value) {
-    if (known != "due") return no_filter(typed);
-    return Error{Errc::bad_value, "this node's release lists no waits; use late or tasks"};
+    if (known != "due" && known != "idle") return no_filter(typed);
+    return Error{Errc::bad_value,
+                 "this node's release lists no waits or idle exams; use late or tasks"};
   }
   const bool is_said = typed.empty() || !known.empty() || !found || !found->exams.empty();
   if (is_said) return found;
@@ -114,30 +139,34 @@ Result<replies::ExamList> ask_for_exams(const Globals& globals, const std::strin
                          : ask<replies::ExamList>(globals, *node->client, QueryKind::exams, number);
 }
 
-int exams(const Globals& globals, const std::string& filter) {
+struct ExamsOptions {
+  std::string filter;
+  bool wide = false;
+};
+
+void print_exams(std::vector<replies::ExamRow> rows, const ExamsOptions& options) {
+  winsize terminal{};
+  if (options.wide || ::ioctl(STDOUT_FILENO, TIOCGWINSZ, &terminal) != 0) {
+    std::cout << wide_exam_table(rows);
+    return;
+  }
+  const std::size_t hidden = options.filter.empty() ? std::erase_if(rows, needs_no_work) : 0;
+  if (!rows.empty())
+    std::cout << narrow_exam_table(rows, terminal.ws_col == 0 ? 80 : terminal.ws_col);
+  if (hidden > 0) std::cout << "finished and not shown: " << hidden << "; --wide shows all\n";
+}
+
+int exams(const Globals& globals, const ExamsOptions& options) {
+  const std::string& filter = options.filter;
   const auto got = ask_for_exams(globals, filter);
   if (!got && got.error().code == Errc::bad_value) return complain(got.error()), Exit::usage;
   if (!got) return complain(got.error());
   if (globals.json) return print_json(to_json(*got)), Exit::ok;
-  std::vector<std::vector<std::string>> rows = {
-      {"EXAM", "URG", "STATE", "MOD", "SIDE", "HOSPITAL", "ORDER", "SENT TO", "READ AT", "READER",
-       "RECEIVED (" + zone_text(utc_now()) + ')', "READY", "DEADLINE", "FLAGS"}};
-  for (const replies::ExamRow& r : most_urgent_first(*got)) {
-    std::vector<std::string> flags = r.flags;
-    for (const replies::TaskRow& task : r.tasks)
-      flags.push_back('!' + task.extras.name("task", task.task));
-    rows.push_back({r.exam, r.extras.name("urgency", r.urgency), r.extras.name("state", r.state),
-                    r.extras.name("modality", r.modality),
-                    r.withheld ? "(hidden)" : r.extras.name("side", r.side), r.establishment,
-                    r.placer_order, r.origin_site, r.reading_site, r.reader,
-                    seconds_text(r.received_at), seconds_text(r.ready_at),
-                    seconds_text(r.deadline_at), support::join(flags, ",")});
-  }
-  if (rows.size() > 1) {
+  if (!got->exams.empty()) {
     if (slug(filter) == "due") {
       std::cout << wait_table(most_urgent_first(*got));
     } else {
-      print_table(rows);
+      print_exams(most_urgent_first(*got), options);
     }
     if (slug(filter) == "tasks") std::cout << '\n' << task_table(most_urgent_first(*got));
     const std::string note = cut_list_note(*got, Language::english);
@@ -238,12 +267,14 @@ void add_look(CLI::App& app, Globals& globals, int& code) {
       "list the exams in the waiting room, most urgent first\nClosed exams are not listed: "
       "see `vigie search`. At most "
       "1,000 rows are shown; the last line says when there are more.");
+  auto* listed = set_handler(*list, globals, code, exams);
   list->add_option(
-      "FILTER", *argument,
+      "FILTER", listed->filter,
       "a state (READY, READING...), p0 to p3, tasks, open (no report yet), late (past its target), "
-      "due (each wait that needs a person now), left "
+      "due (each wait that needs a person now), idle (forgotten for a week), left "
       "(yours, unsigned when your console closed), a hospital, an exam number or an order number");
-  list->callback([&, argument] { code = exams(globals, *argument); });
+  list->add_flag("--wide", listed->wide,
+                 "on a terminal too, show every column and the finished exams");
 
   auto* one =
       app.add_subcommand("exam", "show one exam with its waits, tasks, timeline and reports");

@@ -157,6 +157,8 @@ std::string request_text(const std::string& exam, const ExamCard& card,
                             child_said(name_of(card.age_class)), presentation::exam_name(card)},
                            " ") +
       ", " + hospital + warnings_text(card.flags);
+  if (card.vital_cue != VitalCue::none)
+    text += ", " + in_french(Group::flag, flag_name(card.vital_cue));
   return card.callback_phone.empty() ? text : text + ", rappel " + card.callback_phone;
 }
 

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "messages/workflow/actions.hpp"
+#include "messages/workflow/alerts.hpp"
 #include "messages/workflow/report_view.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 #include "nodes/vigie/text/wait_text.hpp"
@@ -195,13 +196,12 @@ std::string task_text(const replies::TaskRow& task, const std::string& exam,
 }
 
 std::string call_context(const replies::ExamRow& exam, const replies::TaskRow& task) {
-  const auto stops_scan = [](const replies::CallItem& item) {
-    return item.needs_person && item.to == Role::technologist;
+  const auto is_about_scan = [](const replies::CallItem& item) {
+    return item.to == Role::technologist && item.kind != replies::CallSubject::message;
   };
-  if (std::ranges::none_of(task.say, stops_scan)) return {};
-  if (exam.state == ExamState::cancelled) return " ; l'examen a été ANNULÉ depuis";
-  const bool is_scanned = exam.state >= ExamState::ready && exam.state != ExamState::held;
-  return is_scanned ? " ; l'examen est DÉJÀ RÉALISÉ : demandez ce qui a été injecté" : "";
+  const auto warning = presentation::call_warning(exam);
+  if (!warning || std::ranges::none_of(task.say, is_about_scan)) return {};
+  return " ; " + in_french(Group::code, *warning);
 }
 
 std::string report_said(std::string_view kind) {

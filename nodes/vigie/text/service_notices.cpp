@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "messages/support/text.hpp"
@@ -79,6 +80,11 @@ std::string shared_room_summary(const replies::ExamList& list) {
     if (waiting == 0 || urgency > Urgency::p1) continue;
     urgent.push_back(fmt::format("{} {}", waiting, name_of(urgency)));
   }
+  const auto vital = std::ranges::count_if(list.exams, [](const replies::ExamRow& row) {
+    return row.urgency > Urgency::p1 && row.state != ExamState::held &&
+           std::ranges::count(row.flags, flag_name(VitalCue::procedure)) > 0;
+  });
+  if (vital > 0) urgent.insert(urgent.begin(), fmt::format("{} d'urgence vitale", vital));
   if (all == 0) return {};
   return fmt::format(
       "salle commune, à la coupure : {} examen{} en cours{} (partagee)", all, all == 1 ? "" : "s",

@@ -144,5 +144,21 @@ TEST_F(RegulatorBacklog, TheNewestAnnouncedExamsAreShown) {
   EXPECT_EQ(view.back().exam, ExamId{waiting});
 }
 
+TEST_F(RegulatorBacklog, WeekOldRequestsDoNotHideANewOne) {
+  const FedTime then{1000}, now = then + 24_h * 8;
+  const auto dated = [&](Event event, FedTime received_at) {
+    auto card = std::make_shared<ExamCard>();
+    card->received_at = received_at;
+    event.card = card;
+    event.at = now;
+    event.urgency = Urgency::p2;
+    return event;
+  };
+  for (std::uint64_t exam = 1; exam <= waiting; ++exam)
+    apply(dated(change(EventKind::task_opened, exam, ExamState::requested), then));
+  apply(dated(submission(waiting + 1), now));
+  EXPECT_EQ(subscribe().back().exam, ExamId{waiting + 1});
+}
+
 }  // namespace
 }  // namespace vigie::subscription

@@ -158,6 +158,7 @@ class WorkingAlone(EndToEnd):
         self.press("Relire et signer", "Signer et envoyer")
         wait_for_state(nodes, SITE, "closed")
         self.sees("fin de l’autonomie", "ended")
+        page.wait("the local report in My reads", lambda: page.find("AUTONOME", ".history td"), TIMEOUT)
         self.sees("liaison ok")
         self.sees(self.ready_stroke_after_return())
 
@@ -176,7 +177,7 @@ class WorkingAlone(EndToEnd):
         # A cut-off centre whose node dies no longer claims to store reports.
         self.at(READER)
         nodes.kill9("lyon", "bordeaux")
-        self.sees("CENTRE COUPÉ DES AUTRES")
+        self.sees("CENTRE HORS SERVICE")
         nodes.kill9(SITE)
         self.sees("LE CENTRE NE RÉPOND PLUS", "silent")
         self.assertNotIn("est gardé ici", page.find("LE CENTRE", ".banner").text)

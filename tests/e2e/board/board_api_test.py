@@ -16,6 +16,7 @@ import shutil
 import socket
 import subprocess
 import sys
+import time
 import unittest
 import urllib.error
 import urllib.parse
@@ -372,6 +373,9 @@ class Routes(BusyRoom):
         login, browser = self.account("support technique"), Board(self.address)
         new = "falaise tambour orange velours"
         self.ok(browser, "POST login", login)
+        self.ok(browser, "POST renew", {"password": PASSWORD})
+        self.refused(403, "wrong_password", browser, "POST renew", {"password": new})
+        self.ok(browser, "POST renew/finish")
         self.ok(browser, "POST reset", {**login, "password": new + " bis"})
         self.ok(browser, "POST password", {"password": PASSWORD, "new_password": new})
         code = {"code": totp_code(self.ok(browser, "POST totp", {"password": new})["secret"])}
@@ -710,6 +714,17 @@ class Routes(BusyRoom):
         self.refused(400, "bad_value", administrator, "POST keys/invite", {"person": "support"})
         self.ok(administrator, "POST keys/invite", {"person": "Support technique"})
 
+    def test_only_an_administrator_extends_an_expiry(self):
+        administrator = self.at(ADMINISTRATOR)
+        self.nodes.vigie("token", "create", "402", "--role", "support", "--until",
+                         time.strftime("%F", time.gmtime(time.time() + 40 * 86400)))
+        rows = self.ok(administrator, "GET expiries")["expiries"]
+        body = {"ids": [row["id"] for row in rows if row["person_id"] == 402]}
+        self.refused(403, "unauthorised", self.at(DUTY_HEAD), "POST expiries/extend", body)
+        for wrong in ({"ids": []}, {"ids": ["key:0"]}, {**body, "until": "2020-01-01T12:00Z"}):
+            self.refused(400, "bad_value", administrator, "POST expiries/extend", wrong)
+        self.ok(administrator, "POST expiries/extend", body)
+
     def test_spreadsheets_are_imported_and_exported(self):
         administrator = self.at(ADMINISTRATOR)
         content = base64.b64encode(b"Name;Roles\nsupport bis;support\n").decode()
@@ -802,6 +817,7 @@ class Routes(BusyRoom):
         self.refused(409, "wrong_state", head, "POST local/return", {})
         self.assertEqual(self.ok(head, "GET stored-reports?exam=none")["exams"], [])
         self.ok(head, "GET due-alerts?role=duty_head")
+        self.ok(self.at(HOSPITAL), "GET hospital-alerts?role=requester")
         self.assertEqual(self.ok(head, "GET critical-results?of=stored")["results"], [])
         for route in ("exams", "status", "critical-results"):
             self.ok(head, f"GET {route}?room=shared")

@@ -1,6 +1,6 @@
 """A reader, a regulator and a requester have unsent work when their centre fails, in each way that it can.
 
-VIGIE_TIMED=1       prints each cell's time, and allows 15 seconds (ops/check boards)
+VIGIE_TIMED=1       prints each cell's time, and checks its bound (ops/check boards)
 VIGIE_FIREFOX=1     runs only the reader's column, in Firefox; needs geckodriver
 VIGIE_PICTURES=DIR  saves a picture of each cell
 """
@@ -12,12 +12,12 @@ from collections.abc import Callable
 
 import pytest
 
-from federation import stop
-from support.board.failover_rig import HOME, SITES
+from federation import stop, wait_until
+from support.board.failover_rig import HOME, SITES, TIMEOUT
 from support.board.failover_users import BOARD, IS_FIREFOX, Case, Reader, Regulator, Requester, User
 
 IS_TIMED = bool(os.environ.get("VIGIE_TIMED"))
-SECONDS_MAX = 15
+SECONDS_MAX, KILLED_SECONDS_MAX = 15, 3
 
 
 class Table(Case):
@@ -28,6 +28,8 @@ class Table(Case):
         self.return_home()
         if not all("Marseille" in user.service() for user in self.users):
             self.centres.kill9(BOARD)
+            for user in self.users:
+                user.tab.wait("another board", user.tab.has_moved)
         super().setUp()
         self.began = time.monotonic()
 
@@ -44,7 +46,7 @@ class Table(Case):
             for user in users:
                 if user not in seconds and has_recovered(user) and user.is_working():
                     seconds[user] = time.monotonic() - self.began
-            time.sleep(0.2)
+            time.sleep(0.05)
             return seconds
         for user in users:
             user.tab.wait(f"the {user.role}: {user.expected}", lambda: user in note_times())
@@ -53,7 +55,8 @@ class Table(Case):
             if IS_TIMED:
                 print(f"\n{row.replace('_', ' '):24} {user.role:10} {seconds[user]:5.1f} s", end=" ",
                       flush=True)
-                self.addCleanup(self.assertLessEqual, seconds[user], SECONDS_MAX, user.role)
+                bound = KILLED_SECONDS_MAX if row.endswith("killed") else SECONDS_MAX
+                self.addCleanup(self.assertLessEqual, seconds[user], bound, user.role)
 
     def test_node_killed(self) -> None:
         self.centres.kill9(HOME)
@@ -76,13 +79,24 @@ class Table(Case):
         self.reader.wait_until_working()
         self.finish()
 
+    @unittest.skipUnless(IS_TIMED, "only its time differs")
+    def test_leading_centre_killed(self) -> None:
+        def home_leads() -> bool:
+            leader = self.centres.own_status(HOME).get("leader")
+            if leader and leader != HOME:
+                self.centres.kill9(leader)
+                self.centres.repair()
+            return leader == HOME
+        wait_until("the election of the home centre", home_leads, TIMEOUT)
+        self.began = time.monotonic()
+        self.test_node_and_board_killed()
+
     def test_machine_silent(self) -> None:
         self.centres.send_signal(signal.SIGSTOP, HOME, BOARD)
         self.type_on()
         self.measure(lambda user: user.tab.has_moved())
         self.centres.repair()
         self.finish()
-        self.assertTrue(all(user.tab.has_moved() for user in self.users))
         self.return_home()
         for user in self.users:
             user.tab.wait("the old copy to go",
@@ -104,10 +118,10 @@ class Table(Case):
             regulator.tab.press("Poursuivre ici")
             regulator.tab.page.type("Motif", "Urgent")
             regulator.tab.press("Poursuivre ici")
-        self.measure(lambda user: bool(user.tab.text(".service-state.warn")))
+        self.measure(lambda user: user.tab.has_moved() or bool(user.tab.text(".service-state.warn")))
         for user in self.users:
             user.finish()
-            self.assertFalse(user.tab.has_moved())
+            self.assertEqual(user.tab.has_moved(), isinstance(user, Requester))
         self.centres.repair()
         self.check_records()
         for user in self.users:

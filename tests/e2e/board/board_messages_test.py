@@ -80,7 +80,8 @@ class Messages(EndToEnd):
 
         page.driver.refresh()
         page.press("Notifications : 1", TIMEOUT)
-        page.wait("its text", lambda: page.find("1 message non lu", "dialog .notice-text"), TIMEOUT).click()
+        notice = "PREMIER Léa · 1 message non lu"
+        page.wait("its text", lambda: page.find(notice, "dialog .notice-text"), TIMEOUT).click()
         self.assertTrue(page.driver.current_url.endswith("#exam/" + first))
         page = self.open_thread(READER, first)
         page.reads(TEXT, TIMEOUT)

@@ -61,6 +61,7 @@ class Overview(EndToEnd):
         self.check_statistics_page()
         self.open(HEAD, "#federation")
         self.sees(FLOW)
+        self.bordeaux.kill()  # or the page would move there
         self.marseille.kill()
         self.browser.reads("AFFICHAGE FIGÉ depuis", TIMEOUT)
 

@@ -106,7 +106,7 @@ class People(Web):
 
         # The board dies. What is on the page stays, and so does the login.
         kill(self.nodes.running.pop("board-bordeaux"))
-        reader.reads("LIAISON PERDUE", 10)
+        reader.reads("Vous travaillez maintenant sur le tableau de", 10)
         self.login_links["bordeaux"] = self.serve("bordeaux")
         reader.reads("liaison ok (", 60)
         reader.type("Compte rendu", " À revoir")
@@ -162,7 +162,7 @@ class People(Web):
             head.reads("Centre hospitalier de Gap ESSAIE D’ENVOYER", 60)
             console.hears("hospital_trying", 60, establishment="ch-gap")
         hospital.driver.refresh()
-        hospital.reads("CENTRE COUPÉ", 60)
+        hospital.reads("CENTRE HORS SERVICE", 60)
         hospital.reads("TÉLÉPHONEZ " + phone)
         hospital.reads("D'ALMEIDA <b>")
         head.reads("P0 : SITUATION INCONNUE")

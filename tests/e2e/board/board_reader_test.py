@@ -383,7 +383,7 @@ class ReaderScreen(ReaderRig):
         page.press("Signer et envoyer")
         page.reads("signé et envoyé")
         self.assertRegex(self.detail(exam)["reports"][0]["text"],
-                         "(?s)Parenchyme : pas d.*péricérébraux : hématome\n.*aérés.\n\nCONCLUSION :\nHSD.$")
+                         "(?s)Parenchyme : pas d.*péricérébraux : hématome\n.*malie.\n\nCONCLUSION :\nHSD.$")
 
     @pytest.mark.short
     def test_four_keys_lead_from_an_offer_to_a_signed_normal_report(self):
@@ -400,6 +400,22 @@ class ReaderScreen(ReaderRig):
         page.reads("signé et envoyé")
         self.assertIn("CONCLUSION :\nPas d'anomalie", self.detail(exam)["reports"][0]["text"])
 
+    def test_a_finding_added_to_the_normal_report_replaces_its_denials_by_default(self):
+        page = self.page
+        exam = self.accept(self.order("AJOUT"))
+        page.press("Compte rendu normal")
+        page.run("""const area = document.activeElement;
+                    area.setSelectionRange(area.value.lastIndexOf('\\n') + 1, area.value.length)""")
+        page.keys("Hématome sous-dural avec engagement.")
+        page.chord(Keys.CONTROL, Keys.ENTER)
+        page.reads("Elles peuvent contredire")
+        page.snapshot("leftovers")
+        page.chord(Keys.CONTROL, Keys.ENTER)
+        page.press("Signer et envoyer")
+        page.reads("signé et envoyé")
+        self.assertRegex(self.detail(exam)["reports"][0]["text"],
+                         "RÉSULTATS :\n(- .* : pas d'autre anomalie.\n)+\nCONCLUSION :\nHématome sous-dural")
+
     def test_the_read_back_asks_about_the_conclusion_a_message_and_the_critical_mark(self):
         page = self.page
         exam = self.accept(self.order("RELECTURE"))
@@ -410,6 +426,7 @@ class ReaderScreen(ReaderRig):
         page.keys("comblés")
         self.api(TECHNOLOGIST).do("post_message", exam=exam, message="1", to="reader", text="Patient agité")
         page.press("Relire et signer")
+        page.press("Elles sont exactes")
         page.reads_in("read-back", "« Sinus et mastoïdes comblés »", "Message non lu de", "Patient agité")
         page.press("Résultat critique")
         page.snapshot("read-back-questions")

@@ -74,6 +74,8 @@ class Backup(Case):
         self.assertEqual(nodes.metric("lyon", metric), 0)
         made = nodes.ask("backup", nodes.path("lyon"), file, "--to", key, config=None)
         self.assertAlmostEqual(nodes.metric("lyon", metric), time.time(), delta=60)
+        size = shutil.disk_usage(file).total
+        wait_until("its disk", lambda: nodes.metric("lyon", "vigie_storage_backup_size_bytes") == size)
         self.assertEqual((made["site"], made["bytes"]), ("lyon", os.path.getsize(file)))
         self.assertEqual(os.stat(file).st_mode & 0o777, 0o600)
         self.refuse(73, "backup", nodes.path("lyon"), file, "--to", key)
@@ -101,6 +103,9 @@ class Backup(Case):
         nodes.spawn("lyon")  # a copy is no node
         wait_until("its own word", lambda: "may be a copy or a backup" in nodes.log("lyon"))
         nodes.stop("lyon")
+        plan = nodes.ask("recover", data, "--dry-run", config=None)
+        self.assertEqual(plan["lost"], ["bordeaux", "marseille"])
+        self.assertIn(f"up to index {made['index']},", plan["losses"])
         nodes.vigie("recover", data, "--lost", "bordeaux", "--lost", "marseille", config=None)
         nodes.start("lyon")
         wait_until(f"the exams {exams}", lambda: self.exams() == exams)

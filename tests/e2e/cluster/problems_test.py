@@ -47,8 +47,16 @@ class Problems(EndToEnd):
 
     def test_a_problem_is_listed_everywhere_until_its_repair_is_seen(self) -> None:
         nodes = self.nodes
+        self.start_board_with_certificate(40)
+        ahead = wait_until("the certificate", lambda: nodes.ask("expiries")["expiries"], TIMEOUT, every=0.3)
+        self.assertEqual([(row["kind"], row["alerts"]) for row in ahead], [("certificate", False)])
+        self.assertEqual(nodes.ask("expiries", "--within", "30")["expiries"], [])
+        self.assertNotIn("certificate", nodes.vigie("status"))
         self.start_board_with_certificate(13)
         self.exports("lyon", 'kind="board_certificate_ending".*severity="ticket"')
+        listed = nodes.ask("expiries", config=nodes.only("lyon"))
+        self.assertEqual([(row["kind"], row["until"] > listed["now"]) for row in listed["expiries"]],
+                         [("certificate", True)])
         self.start_board_with_certificate(0)
         for site in SITES:
             self.exports(site, 'kind="board_certificate_expired".*scope="bordeaux"')

@@ -16,19 +16,21 @@ from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 import vigie
-from federation import Federation, wait_until
-from federation.board import Board
+from federation import AUDITOR, Federation, Trouble, wait_until
+from federation.board import Board, BoardServer
 from federation.ports import free_base
 from support.case import EndToEnd
 from support.nodes import Nodes
 from support.programs import ROOT, bin_dir
+from support.reading.kit import Workstations
+from support.staff import DUTY_HEAD, NEURO_READER
 
 RELEASED = ROOT / "tests/released"
 SAMPLES = tomllib.loads((RELEASED / "samples.toml").read_text("utf-8"))
 #: The archives have no key files. Each test key is 32 bytes of one value.
 KEYS = {"backup.key": 1, "lyon/node.key": 2, "bordeaux/node.key": 3, "marseille/node.key": 4,
-        "lyon/board-node.key": 5, "keys/401-chef-de-garde.key": 6, "keys/403-administrateur.key": 9}
-DUTY_HEAD = 401
+        "lyon/board-node.key": 5, "keys/401-chef-de-garde.key": 6, "keys/408-auditeur.key": 7,
+        "keys/403-administrateur.key": 9, "reader-101.key": 10}
 TIMEOUT = 60  # seconds; only a hang reaches it
 
 
@@ -198,16 +200,22 @@ class Released(EndToEnd):
                     nodes.verify(data)
                     self.assertEqual(nodes.replay(data)["digest"], journal["digest"])
 
+    def open_board(self, nodes: Sample, drafted_exam: str) -> BoardServer:
+        server = nodes.start_board("lyon")
+        board = Board(server.address)
+        board.ask("login", {"name": "lecteur os Lyon", "password": "made-up words for a test"})
+        self.assertEqual(board.ask("drafts/" + drafted_exam)["content"]["text"],
+                         "Genou droit : pas de lésion")
+        self.assertEqual(board.ask("phrases")["phrases"][0]["text"], "Pas de fracture décelée.")
+        self.assertEqual(board.ask("phrases")["templates"][0]["name"], "Genou")
+        return server
+
     @pytest.mark.short
     def test_a_board_and_a_reader_continue_with_their_folders_of_0_3_0(self) -> None:
         nodes = self.unpack("f750e0e0")
         nodes.use_free_ports()
         nodes.serve()
-        board = Board(nodes.start_board("lyon").address)
-        board.ask("login", {"name": "lecteur os Lyon", "password": "made-up words for a test"})
-        self.assertEqual(board.ask("drafts/LYS-00HR")["content"]["text"], "Genou droit : pas de lésion")
-        self.assertEqual(board.ask("phrases")["phrases"][0]["text"], "Pas de fracture décelée.")
-        self.assertEqual(board.ask("phrases")["templates"][0]["name"], "Genou")
+        board = self.open_board(nodes, "LYS-00HR")
 
         last_day = str(datetime.date.today() + datetime.timedelta(30))
         token = nodes.ask("token", "create", "103", "--role", "reader", "--until", last_day, patience=50)
@@ -216,3 +224,25 @@ class Released(EndToEnd):
         self.assertEqual([file.name for file in folder.glob("*/*")], ["format"])
         self.assertIn("Ajout resté sur le poste.",
                       nodes.vigie("exam", "LYS-01E4", "--json", config=nodes.person(DUTY_HEAD)))
+
+    def test_a_board_both_readers_search_and_audit_continue_with_their_folders_of_0_4_0(self) -> None:
+        nodes = self.unpack("7e1a0b92")
+        nodes.use_free_ports()
+        nodes.serve()
+        head, auditor = nodes.person(DUTY_HEAD), nodes.person(AUDITOR)
+        with Workstations(nodes, self.open_board(nodes, "LYS-01VP").port) as workstations:
+            for language, unanswered in (("cpp", 1), ("python", 0)):
+                probe = workstations.start(language, NEURO_READER)
+                probe.answers("event TextRefused")
+                self.assertIn("Ajout tardif.", probe.call("said"))
+                wait_until("its addendum", lambda: len(workstations.files("signed")) == unanswered, TIMEOUT)
+                probe.kill()
+        nodes.catch_up()
+        for exam in ("LYS-01WG", "LYS-01X0"):
+            self.assertIn("Ajout en attente.", nodes.vigie("exam", exam, "--json", config=head))
+
+        wait_until("the search index, which a later release may rebuild", lambda: "LYS-003C" in nodes.vigie(
+            "search", "--order", "R0", "--json", config=head, code=None), TIMEOUT)
+        with self.assertRaisesRegex(Trouble, "erased"):
+            nodes.vigie("exam", "E1", config=head)
+        nodes.vigie("audit", "verify", config=auditor, patience=50)

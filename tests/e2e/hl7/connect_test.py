@@ -61,8 +61,8 @@ class Connect(EndToEnd):
             "--results", nodes.toml("lyon", "site.toml")["feed"][0]["results"],
             "--signed-by", 'l\'hôpital "Essai"', "la garde"]
         process = subprocess.Popen(
-            [nodes.program("vigie"), "-C", nodes.path("client.toml"), "connect", name, "--vpn",
-             "--ssh", nodes.path("ssh") + " {centre}", *usual, *more],
+            [nodes.program("vigie"), "-C", nodes.path("client.toml"), "--patience", "20", "connect", name,
+             "--vpn", "--ssh", nodes.path("ssh") + " {centre}", *usual, *more],
             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, env=os.environ | variables)
         wait_until("vigie connect", lambda: self.restart_as_asked() or process.poll() is not None, 120)
         output = process.communicate()[0]

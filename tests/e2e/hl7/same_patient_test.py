@@ -5,7 +5,7 @@ import pytest
 
 from hospitals import messages
 from support.staff import REGULATOR
-from support.terminal import Screen
+from support.terminal import Screen, enter
 
 pytestmark = pytest.mark.represented_by("e2e/memory")
 
@@ -22,14 +22,29 @@ def merged_in_another_visit(ris, number, name):
     return exam
 
 
+def test_the_console_does_not_confirm_an_identity_that_it_has_not_shown(ris, staff, console):
+    exam = merged_in_another_visit(ris, "1", "ESSAI")
+    screen = console(REGULATOR, "regulate")
+    enter(screen, f"voir {exam}", "ESSAI")
+    other = messages.patient("K9", {5: "EXEMPLE^Camille"})
+    visit = messages.segment("PV1", {1: "1", 2: "E", 19: "W9"})
+    ris.send(messages.message("ADT^A40", other, "MRG|P1^^^CHGAP^PI", visit))
+    enter(screen, f"identifier {exam} bracelet", "relisez-la")
+    assert "identity" in staff.tasks(exam)
+    enter(screen, f"voir {exam}", "EXEMPLE")
+    enter(screen, f"identifier {exam} bracelet", "tâche faite")
+    assert staff.exam(exam)["sealed"]["patient"]["usual_name"] == "EXEMPLE"
+
+
 def test_same_patient_gives_the_exam_its_name_and_allergy(federation, board, ris, staff, browser):
     typed = merged_in_another_visit(ris, "1", "ESSAI")
     assert staff.exam(typed)["order"]["hazards"] == []
     console = Screen(federation, "regulate", person=Path(federation.person(REGULATOR)).stem)
     try:
         console.sees("session ouverte")
-        console.type(f"identifier {typed} bracelet\r")
-        console.sees("tâche faite")
+        enter(console, f"identifier {typed} bracelet", "vérifiez l'identité")
+        assert "ESSAI" in console.shown and "identity" in staff.tasks(typed)
+        enter(console, f"identifier {typed} bracelet", "tâche faite")
     finally:
         console.end()
 

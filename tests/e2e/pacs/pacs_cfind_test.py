@@ -120,6 +120,7 @@ class Cfind(EndToEnd):
             with silent.accept()[0]:
                 self.assertEqual(self.service.stop("pacs"), 0)
             self.assertRegex(self.gateway(port, timeout="100 ms").check().stdout, "FAILED: .*`timeout`")
+            self.assertEqual(self.gateway(port, timeout="100 ms").check("--strict").returncode, 69)
 
     def check_sample(self, *changes):
         """Its servers become a closed port of this test. @return The exit code and the errors."""

@@ -98,7 +98,9 @@ class Gateway(EndToEnd):
 
     def test_pages_that_reach_every_study_are_no_cap(self) -> None:
         self.offers_among_many(set(), page_max=100)
-        self.assertNotRegex(self.gateway.check().stdout, CAP_REPORTED)
+        ran = self.gateway.check("--strict")
+        self.assertNotRegex(ran.stdout, CAP_REPORTED)
+        self.assertEqual(ran.returncode, 69, "the studies of DAX fit no hospital")
 
     def test_a_study_is_offered_although_searches_by_date_are_refused(self) -> None:
         self.offers_among_many({"refuses_dates"})

@@ -49,6 +49,8 @@ class Provider(EndToEnd):
         with self.assertRaises(Refused) as caught:
             browser.ask(path, body)
         self.assertEqual(caught.exception.code, code)
+        asks_for_card = re.search("stronger identification|identification plus forte", str(caught.exception))
+        self.assertEqual(bool(asks_for_card), cause == "acr:", caught.exception)
         if cause:
             wait_until(cause, lambda: cause in "".join(
                 re.findall("oidc_failed.*", self.nodes.log("board-lyon"))[-1:]), TIMEOUT,

@@ -234,7 +234,7 @@ inline std::vector<Command> commands() {
       AnswerCancel{exam, true, "doublon"},
       TellResult{exam, "urgentiste", "hémorragie"},
       ReviseReport{exam, {94}, ReportKind::correction, "côté droit \xe9"},
-      AckCritical{exam_ref()},
+      AckCritical{exam_ref(), LogIndex{41}},
       CloseTask{exam, TaskKind::critical_result, "appelé"},
       LinkOrder{exam, order_key()},
       AskRead{exam, Purpose::recourse, Skill::neuro, Region::head, {31}, true, "anévrisme ?"},

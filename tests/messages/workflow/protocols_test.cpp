@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "messages/clinical/lexicon.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 
 namespace vigie::presentation {
@@ -44,6 +45,13 @@ struct Protocols : ::testing::Test {
     const Protocol* found = best_protocol(directory, card);
     return found ? found->code : "";
   }
+  VitalCue cue(const std::string& procedure, const char* question = "") const {
+    Request order;
+    order.modality = procedure.find("IRM") == procedure.npos ? Modality::ct : Modality::mr;
+    order.procedure = procedure;
+    order.sealed = request({}, {}, "", {{"question", question}}).sealed;
+    return vital_cue_of(directory, order);
+  }
   Directory directory;
 };
 
@@ -72,11 +80,102 @@ TEST_F(Protocols, AStrokeLeadsIfTheProcedureOrTheQuestionNamesIt) {
   EXPECT_EQ(best(request(Modality::ct, Region::chest, "TDM thorax après AVC")), "THORAX-TDM v1");
 }
 
+TEST_F(Protocols, TheUsualSpellingsOfAVitalProcedureAreVital) {
+  for (const char* procedure :
+       {"^Scanner AVC", "CT stroke", "^CT HEAD CODE STROKE", "TDM_AVC^TDM crâne^L", "TDMAVC",
+        "^TDM CRANE + ANGIO TSA + PERFUSION", "^IRM ENCEPHALIQUE AVC", "^Scanner A.V.C.",
+        "^BODYSCANNER", "^Whole-body CT", "^TDM corps entier après AVP", "^Trauma scan",
+        "^Scanner poly-traumatisé", "^Scanner AVC, ATCD de FA", "^IRM AVC thrombolyse (ATCD FA)",
+        "CT stroke 80 year old", "AVC-TDM v3", "^Scanner AVC + TSA",
+        "^Angioscanner TSA alerte AVC"})
+    EXPECT_EQ(cue(procedure, "Perte de contrôle du véhicule"), VitalCue::procedure) << procedure;
+}
+
+TEST_F(Protocols, OrdinaryExamsAndFollowUpsAreNotVital) {
+  for (const char* procedure :
+       {"", "^TDM crâne", "^IRM cérébrale", "^IRM cérébrale de perfusion", "^TDM post-AVC",
+        "^CT head stroke follow-up", "^Scanner de contrôle après thrombolyse", "^TDM crâne trauma",
+        "^TDM thorax perfusion", "^TDM TAP", "^Scanographie de 3 territoires anatomiques ou plus",
+        "^TDM crâne, contrôle AVC", "^TDM corps entier basse dose"})
+    EXPECT_EQ(cue(procedure), VitalCue::none) << procedure;
+  EXPECT_EQ(cue("^Scanner corps entier injecté", "Bilan d'extension"), VitalCue::none);
+}
+
+TEST_F(Protocols, TheLexiconsExamplesOfPathwaysHold) {
+  for (const auto& row : clinical::lexicon().rows()) {
+    if (!row.meaning.starts_with("pathway")) continue;
+    EXPECT_EQ(cue(row.example) == VitalCue::none ? "ordinary" : "vital", row.reading)
+        << row.example;
+  }
+}
+
+TEST_F(Protocols, AKeywordInTheQuestionRanksNextAndAPastStrokeIsNotTheDefault) {
+  for (const auto& [question, code] :
+       {std::pair("Chute, antécédent d'AVC", "CRANE-TDM v2"),
+        std::pair("AVC ancien. Nouvel AVC ?", "AVC-TDM v3"),
+        std::pair("Chute. ATCD : HTA, diabète, AVC", "CRANE-TDM v2"),
+        std::pair("Chute, pas d'AVC", "CRANE-TDM v2"), std::pair("ATCD : HTA, AVC ?", "AVC-TDM v3"),
+        std::pair("AVC en cours", "AVC-TDM v3")}) {
+    EXPECT_EQ(cue("^TDM crâne", question), VitalCue::question);
+    EXPECT_EQ(best(request(Modality::ct, Region::head, "^TDM crâne sans injection",
+                           {{"question", question}})),
+              code);
+  }
+}
+
+TEST_F(Protocols, ANationalCodeIsVitalAloneOrWithItsQuestion) {
+  directory.protocols[0].procedure_codes = directory.protocols[3].procedure_codes = {"ACQK001"};
+  directory.protocols[1].procedure_codes = {"ACQN001"};
+  directory.protocols[2].procedure_codes = {"ZZQH033"};
+  EXPECT_EQ(cue("ZZQH033^^CCAM"), VitalCue::procedure);
+  EXPECT_EQ(cue("ACQK001^^CCAM"), VitalCue::none);
+  EXPECT_EQ(cue("ACQN001^IRM crâne^CCAM", "Migraine"), VitalCue::none);
+  EXPECT_EQ(cue("ACQN001^IRM crâne^CCAM", "Alerte AVC"), VitalCue::procedure);
+}
+
+TEST_F(Protocols, AServicesOwnVitalProtocolIsNamedByTheDistinctWordOfItsCode) {
+  add("TDM-DISSECTION v1", "Angio-TDM aortique", Modality::ct, Region::chest).vital = true;
+  EXPECT_EQ(cue("^Scanner dissection aortique"), VitalCue::procedure);
+  EXPECT_EQ(cue("^TDM thorax"), VitalCue::none);
+}
+
+TEST_F(Protocols, AProtocolChosenOnThePhoneLeadsWhateverTheQuestion) {
+  for (const Protocol& one : directory.protocols) {
+    ExamCard call =
+        request(one.modality, one.region, one.name.c_str(), {{"question", "AVC ? EP ?"}});
+    call.flags = ExamFlag::phoned;
+    EXPECT_EQ(best(call), one.code);
+  }
+}
+
 TEST_F(Protocols, AHeadInjuryIsNoPolytrauma) {
   EXPECT_EQ(best(request(Modality::ct, Region::head, "Traumatisme crânien")), "CRANE-TDM v2");
   EXPECT_EQ(best(request(Modality::ct, Region::head, "Polype, crâne")), "CRANE-TDM v2");
   EXPECT_EQ(best(request(Modality::ct, Region::head, "Polytraumatisé")), "POLYTRAUMA v4");
   EXPECT_EQ(best(request(Modality::ct, Region::unknown, "Trauma")), "POLYTRAUMA v4");
+}
+
+TEST_F(Protocols, ANeckExamGetsTheStrokeProtocolOnlyIfItsLabelNamesTheEmergency) {
+  add("COU-TDM v1", "TDM du cou", Modality::ct, Region::neck);
+  EXPECT_EQ(best(request(Modality::ct, Region::unknown, "Scanner AVC + TSA")), "AVC-TDM v3");
+  for (const char* procedure :
+       {"^Scanner cou", "^Angioscanner TSA", "^Angioscanner TSA bilan AVC"}) {
+    const ExamCard card =
+        request(Modality::ct, Region::neck, procedure, {{"question", "Bilan d'AVC"}});
+    EXPECT_EQ(best(card), "COU-TDM v1") << procedure;
+    EXPECT_FALSE(fits(*directory.protocol("AVC-TDM v3"), card)) << procedure;
+    EXPECT_EQ(cue(procedure, "Bilan d'AVC"), VitalCue::question) << procedure;
+  }
+  EXPECT_EQ(cue("^Angioscanner des TSA", "Sténose carotidienne"), VitalCue::none);
+}
+
+TEST_F(Protocols, AKeywordInTheQuestionSuggestsTheWholeBodyButDoesNotChooseIt) {
+  const ExamCard card =
+      request(Modality::ct, Region::chest, "TDM thorax", {{"question", "Polytraumatisé hier"}});
+  EXPECT_EQ(best(card), "THORAX-TDM v1");
+  EXPECT_EQ(
+      std::ranges::count(suggested_protocols(directory, card), "POLYTRAUMA v4", &Protocol::code),
+      1);
 }
 
 TEST_F(Protocols, TheRightRegionComesBeforeAnOrdinaryProtocolOfAnother) {

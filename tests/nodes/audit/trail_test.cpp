@@ -41,7 +41,7 @@ TEST(Trail, NoByteOfATextCanForgeAFieldOrALine) {
   EXPECT_EQ(rig.problems(), intact);
 }
 
-TEST(Trail, OnlyTheSameReadWithinTenMinutesIsFolded) {
+TEST(Trail, OnlyTheSameReadWithoutAPauseOfTenMinutesIsFolded) {
   Rig rig;
   rig.start();
   rig.read(7);
@@ -52,7 +52,7 @@ TEST(Trail, OnlyTheSameReadWithinTenMinutesIsFolded) {
   rig.read(7, {PersonId{105}, anne.key, anne.role, anne.post});
   rig.read(7, anne, "avis");
   EXPECT_EQ(rig.count("|read|"), 4U);
-  rig.now = rig.now + 1_s;
+  rig.now = rig.now + 10_min;
   rig.read(7);
   EXPECT_EQ(rig.count("|read|"), 5U);
   for (const Errc outcome : {Errc::reason_required, Errc::ok})

@@ -23,6 +23,7 @@ TEST(Sight, IsOfAllWhenTheNodeSaysSoAndNothingWasFiltered) {
   const std::string all = R"({"complete":true,"exams":[{"id":"7","state":"READY"}]})";
   EXPECT_TRUE(seen(QueryKind::exams, all).all);
   EXPECT_FALSE(seen(QueryKind::exams, all, "READY").all);
+  EXPECT_FALSE(seen(QueryKind::exams, R"({"complete":true,"exams":[],"only_hospital":"a"})").all);
   EXPECT_FALSE(seen(QueryKind::exams, R"({"complete":false,"exams":[]})").all);
   EXPECT_FALSE(seen(QueryKind::exams, R"({"exams":[]})").all) << "an older node";
   EXPECT_FALSE(seen(QueryKind::exams, R"({"complete":true,"exams":[{"exam":"MRS-7K2Q"}]})").all);

@@ -361,6 +361,25 @@ TEST_F(SearchIndexTest, AnErasureOfSeveralStepsLeavesNoValueInAnyList) {
   }
 }
 
+TEST_F(SearchIndexTest, TheOrderNumberOfAnErasedExamIsFoundWithoutReadingAList) {
+  for (const std::uint64_t id : {1u, 12u}) archive(exam_of(id, "Roux", 2));
+  settle();
+  forgotten = {{}, {}, {{{2}, {20}}}, {21}};
+  settle();
+  Ids ids;
+  EXPECT_TRUE(index->find_order("ord-1", [&](ExamId exam, EstablishmentId hospital) {
+    ids.push_back(exam.value);
+    EXPECT_EQ(hospital.value, 2u);
+    return true;
+  }));
+  EXPECT_EQ(ids, Ids{1});
+  index.reset();
+  const auto database = *SearchDatabase::open(place.folder);
+  SearchDatabase::Cursor it(*database);
+  it.seek("o");
+  EXPECT_FALSE(it.key().starts_with('o'));
+}
+
 TEST_F(SearchIndexTest, ARebuildIndexesOnlyTheOrderNumberOfAnErasedExam) {
   archive(exam_of(1, "zzqxjkvw"), true);
   archive(exam_of(2, "zzqxjkvw"));  // not blanked yet

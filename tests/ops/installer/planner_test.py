@@ -128,6 +128,22 @@ class Planner(unittest.TestCase):
                 self.lose(name)
             self.assertEqual("quorum" in self.refusals(), down >= len(names) // 2, (names, down))
 
+    def test_a_rejoin_touches_one_centre_and_can_be_repeated_at_any_point(self):
+        self.goal.rejoin = ["b"]
+        for serves, has_data, role in itertools.product((True, False), (True, False), ("voter", "learner")):
+            self.sites["b"].update(in_service=serves, member=role, wanted=role)
+            self.machines["b"].has_data = has_data
+            self.expect("rejoin b; configure b; promote b" + ("" if has_data else "; monitor b"), asks=True)
+
+    def test_a_rejoin_needs_its_machine_and_a_quorum_of_the_others(self):
+        self.goal.rejoin = ["b"]
+        self.lose("c")
+        self.assertIn("to rejoin b would lose the quorum", self.refusals())
+        self.goal.rejoin = ["c"]
+        self.assertIn("c cannot be reached", self.refusals())
+        self.sites.clear()
+        self.assertIn("may have the only copy", self.refusals())
+
     def test_a_stopped_centre_is_started_before_another_restarts(self):
         self.sites["c"]["in_service"] = False
         self.machines["b"].outdated = self.machines["c"].outdated = ["vigied"]

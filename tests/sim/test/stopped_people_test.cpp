@@ -9,6 +9,8 @@ namespace vigie::sim {
 namespace {
 
 constexpr std::uint64_t liveness_seeds = 60;
+/// The search ends at its first find. Few runs depend on the wait `colleague` alone.
+constexpr std::uint64_t searched_seeds_max = 300;
 
 Options liveness_options(std::uint64_t seed, const std::string& hidden_wait = {}) {
   Options options;
@@ -31,7 +33,7 @@ std::map<std::string, std::uint64_t> expect_live_seeds(std::uint64_t last) {
 }
 
 bool misses_a_page_without(const std::string& wait, const std::string& step) {
-  for (std::uint64_t seed = 1; seed <= liveness_seeds; ++seed) {
+  for (std::uint64_t seed = 1; seed <= searched_seeds_max; ++seed) {
     for (const Violation& v : run(liveness_options(seed, wait)).violations) {
       if (v.what.find("left at " + step + " has neither advanced nor paged") != std::string::npos)
         return run(liveness_options(seed)).violations.empty();

@@ -170,7 +170,20 @@ class Tab:
         self.wait("the new page", lambda: self.page.run("return !window.isOld"))
 
     def has_moved(self) -> bool:
-        return "Revenir" in self.text("[data-region=moved]")
+        return bool(self.text("[data-region=moved]"))
+
+    def alarm(self) -> str:
+        return self.text("[data-region=cannot-ring]")
+
+    def count_tones(self) -> None:
+        self.page.run("""const start = OscillatorNode.prototype.start;
+            window.tones = 0;
+            OscillatorNode.prototype.start = function (at) { window.tones++; start.call(this, at); };""")
+
+    def hears_ringing(self) -> None:
+        """More than the four tones of any single sound. Call count_tones() first."""
+        self.page.run("window.tones = 0")
+        self.wait("a repeating sound", lambda: self.page.run("return window.tones > 4"))
 
     def picture(self, name: str) -> None:
         if folder := os.environ.get("VIGIE_PICTURES"):

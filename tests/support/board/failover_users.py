@@ -5,7 +5,8 @@ import time
 from typing import Any
 
 from federation.browser import Browser
-from support.board.failover_rig import HOME, PASSWORD, READER, REGULATOR, REQUESTER, Centres, Firefox, Tab
+from support.board.failover_rig import (HOME, PASSWORD, READER, REGULATOR, REQUESTER, SITES, Centres, Firefox,
+                                        Tab)
 from support.case import EndToEnd
 
 IS_FIREFOX = bool(os.environ.get("VIGIE_FIREFOX"))
@@ -26,12 +27,13 @@ class User:
         if self.browser:
             self.browser.end()
 
-    def sit_down(self) -> None:
-        """At a new workstation."""
+    def sit_down(self, *arguments: str, site: str = HOME) -> None:
+        """At a new workstation. @param arguments Chromium's."""
         self.leave()
-        self.browser = Firefox(self.centres) if IS_FIREFOX else Browser(1366, 768, home=self.centres.folder)
+        self.browser = (Firefox(self.centres) if IS_FIREFOX
+                        else Browser(1366, 768, home=self.centres.folder, arguments=arguments))
         self.arrived = time.monotonic()
-        self.tab = Tab(self.browser, self.centres.url(HOME))
+        self.tab = Tab(self.browser, self.centres.url(site))
         self.log_in()
 
     def log_in(self) -> None:
@@ -130,7 +132,8 @@ class Requester(User):
 
     def finish(self) -> None:
         self.tab.press("Envoyer la demande")
-        self.tab.wait("the request to go", lambda: not self.fields())
+        self.tab.wait("the request to go",
+                      lambda: not self.fields() and "demande envoyée, " in self.tab.page.shown())
         self.exam = self.tab.page.shown().partition("demande envoyée, ")[2].split()[0].rstrip(",")
 
     def is_recorded(self) -> bool:
@@ -152,7 +155,10 @@ class Case(EndToEnd):
         for user in cls.users:
             cls.addClassCleanup(user.leave)
             user.sit_down()
-        cls.reader = cls.users[0]
+
+    @property
+    def reader(self) -> User:
+        return self.users[0]
 
     def setUp(self) -> None:
         self.return_home()
@@ -161,10 +167,11 @@ class Case(EndToEnd):
 
     def return_home(self) -> None:
         self.centres.repair()
+        if any(user.tab.has_moved() for user in self.users):  # by themselves, they would take a minute
+            self.centres.kill9(*("board-" + site for site in SITES if site != HOME))
         for user in self.users:
-            if user.tab.has_moved():
-                user.tab.press("Revenir à")
             user.tab.wait("the own board", lambda: not user.tab.has_moved() and user.service())
+        self.centres.repair()
 
     def finish(self) -> None:
         for user in self.users:

@@ -21,7 +21,7 @@ const dialog = [...document.querySelectorAll('dialog[open]')].pop();
 const regions = [...document.querySelectorAll(own)].filter((one) => !one.matches('li, tr, .reg-row, button'));
 const isOpen = dialog || !isWhole && regions.some((one) => one.querySelector('dl'));
 if (!isOpen) {
-  const buttons = [...document.querySelectorAll('main button')];
+  const buttons = [...document.querySelectorAll('main button:not(.reg-ringing)')];  // that one only scrolls
   const wanted = buttons.find((one) => one.innerText.includes(isWhole ? 'Tout l’examen' : exam)) ||
       buttons.find((one) => one.matches(`:is(li, tr)${own} button`) || /^Examen suivant/.test(one.innerText));
   if (wanted) wanted.click();

@@ -12,6 +12,8 @@ from typing import NoReturn, TypeVar
 
 HERE = pathlib.Path(__file__).resolve().parents[1]
 OPS = HERE.parents[1] / "ops"
+#: Within each machine.
+MIRROR = "srv/mirror"
 T = TypeVar("T")
 
 
@@ -52,14 +54,16 @@ class Machine:
         disk = pathlib.Path(tempfile.mkdtemp(prefix=f"{name}.", dir=work))
         for part in ("root", "upper", "work"):
             (disk / part).mkdir()
-        if saved:
-            run("cp", "-aT", saved, disk / "upper")
-            run("cp", "-r", OPS / "installer", disk / "upper/usr/share/vigie")
+        layers = f"{saved}:{root}" if saved else root
         # Volatile: no power fails here, so nothing needs to wait for the disk.
-        run("mount", "-t", "overlay", "overlay", "-o",
-            f"volatile,lowerdir={root},upperdir={disk}/upper,workdir={disk}/work", disk / "root")
+        run("mount", "-t", "overlay", "overlay", "-o", "volatile,redirect_dir=on", "-o",
+            f"lowerdir={layers},upperdir={disk}/upper,workdir={disk}/work", disk / "root")
         self.disk = disk / "root"
+        if saved:
+            run("cp", "-r", OPS / "installer", self.disk / "usr/share/vigie")
         (self.disk / "etc/hostname").write_text(self.name + "\n", encoding="utf-8")
+        (self.disk / "etc/apt/sources.list").write_text(f"deb [trusted=yes] copy:/{MIRROR} ./\n", "utf-8")
+        self.drop_package_lists()
         with (work / "boot.log").open("ab") as log:
             self.process = subprocess.Popen([HERE / "debian", "boot", self.disk], stdin=subprocess.DEVNULL,
                                             stdout=log, stderr=log)
@@ -71,6 +75,9 @@ class Machine:
         self.directory = "/root"
         state = "systemctl is-system-running || true"
         wait_until(f"{self.name} to be up", lambda: self.type(state).strip() in ("running", "degraded"), 120)
+
+    def drop_package_lists(self) -> None:
+        run("find", self.disk / "var/lib/apt/lists", self.disk / "var/cache/apt", "-type", "f", "-delete")
 
     def plug_in(self) -> None:
         run("ip", "link", "set", f"veth{self.pid}", "master", "centres")

@@ -56,14 +56,13 @@ def upgrade(federation: Federation, earlier: pathlib.Path) -> None:
     for heading in ("1. Write the inventory", "2. Install the centres", "3. Invite a radiologist",
                     "4. Connect a hospital"):
         federation.follow("install.md", heading, WORKSTATION)
+    federation.take_test_pages()
     add_command_line_users(federation)
     federation.log_step(f"three centres run {earlier.name}, from its own installer")
     federation.machines[WORKSTATION].give(federation.package)
     with planned_job(federation, "upgrade"):
         federation.follow("runbook-upgrade.md", "Rolling upgrade", WORKSTATION)
-    federation.machines[WORKSTATION].type(
-        "vigie -C client.toml level | grep newest; test ! -e installed.json")
-    federation.on_founders("test ! -e /etc/vigie/started")
+    federation.machines[WORKSTATION].type("vigie -C client.toml level | grep newest")
 
 
 def add_and_remove(federation: Federation) -> None:

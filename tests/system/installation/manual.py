@@ -1,5 +1,6 @@
 """Reads the commands out of the manual."""
 import re
+import shlex
 import textwrap
 from typing import NamedTuple
 
@@ -47,11 +48,18 @@ def blocks_of(page: str, heading: str) -> list[Block]:
     return found
 
 
+def debian_packages() -> list[str]:
+    """Those that install.md has the operator install."""
+    lines = re.findall(r"(?m)^apt install ([^.].*)$", (PAGES / "install.md").read_text(encoding="utf-8"))
+    return shlex.split(" ".join(lines))
+
+
 def unattended(text: str, name: str) -> str:
     """The commands, with what a person would do around them."""
-    # Repeat the health check until it passes.
+    # Repeat the health check until it passes twice: once may be before a restart is noticed.
     text = re.sub(r"(?m)^vigie .*status --check$",
-                  r"for _ in {1..60}; do if \g<0> >/dev/null; then break; fi; sleep 1; done\n\g<0>", text)
+                  r"for _ in {1..60}; do (\g<0> && sleep 2 && \g<0>) >/dev/null && break; sleep 1; done"
+                  r"\n\g<0>", text)
     # Answer the prompt for the lost centres.
     lost = "".join(f" --lost {centre}" for centre in FOUNDERS if centre != name)
     text = re.sub(r"(?m)^runuser .*vigie recover .*$", r"\g<0>" + lost, text)

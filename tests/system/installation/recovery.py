@@ -1,12 +1,13 @@
 """The loss of one centre, of the majority, and of all."""
 import json
+import re
 import shutil
 
 from .machines import Refused, run, wait_until
 from .maintenance import INSTALL, check_nothing_is_left
 from .manual import FOUNDERS, Block, blocks_of
 from .orders import Orders, is_accepted
-from .trial import HOSPITAL, WORKSTATION, Federation, Pager
+from .trial import HOSPITAL, PROCESSES, WORKSTATION, Federation, Pager
 
 TYPED_MAX = 5
 RESTORE = f"{INSTALL} --restore *.vigie-backup"
@@ -32,9 +33,36 @@ def lose_majority(federation: Federation) -> None:
     federation.log_step("lyon was recovered alone, and the others are back")
 
 
+def rejoin(federation: Federation) -> None:
+    orders, lyon = Orders(federation), federation.machines["lyon"]
+    others = federation.on_founders(PROCESSES)[1:]
+    with orders.flowing():
+        lyon.type("systemctl stop vigied; rm /var/lib/vigie/data.guard; systemctl start vigied")
+        status = "vigie -C client.toml status || true"
+        wait_until("the quarantine", lambda: "quarantined" in orders.workstation.type(status), 60)
+        federation.typed = []
+        federation.follow("runbook-rejoin.md", "Rejoin on the same machine", WORKSTATION)
+        if len(federation.typed) != 1 or "WARNING" in federation.output:
+            raise Refused(f"expected one command and no loss: {federation.typed}\n{federation.output}")
+        federation.wait_until_healthy()
+        federation.follow_at("runbook-rejoin.md", "Save the reports", "lyon")
+        federation.log_step("lyon has left its quarantine with one command")
+        lyon.type("systemctl stop vigied; rm /var/lib/vigie/data/MANIFEST-*")
+        federation.install(f"{INSTALL} --rejoin lyon", interrupt_at="] configure")
+        federation.install(f"{INSTALL} --rejoin lyon")
+        if not re.search(r"data\.lost\S+ is empty or damaged", federation.output):
+            raise Refused(f"the damaged data was not reported:\n{federation.output}")
+    orders.check_none_is_missing()
+    federation.wait_until_healthy()
+    check_nothing_is_left(federation)
+    if federation.on_founders(PROCESSES)[1:] != others:
+        raise Refused("another centre restarted")
+    federation.log_step("an interrupted rejoin was finished, and reported the damaged data")
+
+
 def lose_one(federation: Federation) -> None:
-    federation.follow("runbook-rejoin.md", "Rejoin on the same machine", "lyon", WORKSTATION)
-    federation.log_step("lyon has rejoined with an empty data directory")
+    federation.follow("runbook-rejoin.md", "Rejoin by hand", "lyon", WORKSTATION)
+    federation.log_step("lyon has rejoined by hand")
     federation.machines["lyon"].lose()
     federation.typed = []
     federation.add(federation.package, "lyon")

@@ -5,6 +5,7 @@ import re
 
 from .machines import Refused, run, wait_until
 from .manual import blocks_of
+from .orders import is_accepted
 from .trial import WORKSTATION, Federation, order_message
 
 
@@ -57,11 +58,15 @@ def act_as_auditor(federation: Federation) -> None:
 
 def encrypt_data_device(federation: Federation) -> None:
     """On a spare machine. The manual's disk becomes a loop device over a file of this check."""
-    (block,) = blocks_of("install.md", "Encrypt the data device")
-    if not os.path.exists("/sys/module/dm_crypt"):
-        return federation.log_step("SKIPPED: the encrypted data device, because this kernel has no dm-crypt")
+    packages, block = blocks_of("install.md", "Encrypt the data device")
     federation.add(federation.package, "strasbourg")
     machine, name = federation.machines["strasbourg"], federation.work.name
+    federation.do(packages, "strasbourg")
+    machine.type("type cryptsetup mkfs.ext4 udevadm; echo 'trial /root/none none noauto' >/etc/crypttab\n"
+                 "systemctl daemon-reload; systemctl cat systemd-cryptsetup@trial")
+    federation.log_step("with the manual's packages, systemd reads /etc/crypttab")
+    if not os.path.exists("/sys/module/dm_crypt"):
+        return federation.log_step("SKIPPED: the encrypted data device, because this kernel has no dm-crypt")
     with (federation.work / "disk").open("wb") as disk:
         disk.truncate(64 << 20)
     loop = run("losetup", "--find", "--show", disk.name).strip()
@@ -99,15 +104,75 @@ def start_without_address(federation: Federation) -> None:
     federation.log_step("marseille started before its address existed, and is in service")
 
 
+def fill_other_disks(federation: Federation) -> None:
+    """Each folder moves to a small disk of its own."""
+    def listed() -> set[str]:
+        result = federation.query('vigie_problem{centre="bordeaux"}')[0]
+        return set(re.findall(r'kind="(\w+)_disk_filling"', result))
+
+    machine = federation.machines["bordeaux"]
+    folders = {"backup": "/var/backups/vigie", "audit": "/var/lib/vigie/data.audit",
+               "board": "/var/lib/vigie-board"}
+    machine.type("systemctl stop vigied vigie-board")
+    for folder in folders.values():
+        machine.type(f"mv {folder} old; mount --mkdir -t tmpfs -o size=20M tmpfs {folder}\n"
+                     f"cp -aT old {folder}; rm -r old")
+    machine.type("systemctl start vigied vigie-board")
+    for name, folder in folders.items():
+        machine.type(f"fallocate -l 18M {folder}/filler")
+        wait_until(f"only {name}_disk_filling", lambda: listed() == {name}, 120)
+        machine.type(f"rm {folder}/filler")
+    federation.follow_at("runbook-disk-full.md", "Backups, audit trail and drafts", "bordeaux")
+    wait_until("the last problem to end", lambda: not listed(), 120)
+    federation.log_step("the disks of the backups, the audit trail and the drafts are watched")
+
+
 def diagnose(federation: Federation) -> None:
     """On a healthy node. ops/check drills causes the faults themselves."""
     federation.follow("runbook-damage.md", "Damaged or slow disk", "bordeaux", WORKSTATION)
     federation.follow("runbook-disk-full.md", "Disk full", "bordeaux", WORKSTATION)
-    federation.follow("runbook-apply-halted.md", "A centre is halted", "bordeaux", WORKSTATION)
+    federation.follow_at("runbook-idle-exams.md", "Settle them", WORKSTATION)
     federation.wait_until_healthy()
     federation.follow_at("runbook-duty.md", "The duty head is unreachable", WORKSTATION)
     federation.follow_at("runbook-duty.md", "Change the roster", WORKSTATION)
-    federation.log_step("the commands of the disk, halt and duty runbooks work")
+    federation.log_step("the commands of the disk, idle exam and duty runbooks work")
+
+
+def handle_a_halt(federation: Federation) -> None:
+    """No centre is halted. Lyon is cut off instead, which also lets it work alone."""
+    status, confirm, *at_the_centre = blocks_of("runbook-apply-halted.md", "A centre is halted")
+    workstation = federation.machines[WORKSTATION]
+    workstation.type("vigie -C client.toml invite chef --roles duty_head; vigie key new duty-head.key\n"
+                     "vigie -C client.toml key confirm chef duty-head.key\n"
+                     "sed 's/admin.key/duty-head.key/; s/administrator/duty_head/' client.toml "
+                     ">duty-head.toml")
+    federation.do(status, WORKSTATION)
+    for block in at_the_centre:
+        federation.do(block, "bordeaux")
+    federation.go_home()
+    federation.wait_until_healthy()
+    for name in ("bordeaux", "marseille"):
+        federation.machines[name].type("systemctl stop vigied")
+    attempt = f"{confirm.text.strip()} || true"
+    wait_until("lyon to work alone", lambda: "WORKING ALONE" in workstation.type(attempt), 120)
+    federation.log_step("the commands of the halt runbook work")
+
+
+def rejoin_with_a_local_exam(federation: Federation) -> None:
+    """Lyon still works alone."""
+    marseille, rejoin = federation.machines["marseille"], "vigie install inventory.toml --rejoin lyon"
+    wait_until("a local order", lambda: is_accepted("10.8.0.1", "L1"), 60)
+    federation.install(rejoin, failure="may have the only copy")
+    federation.machines["lyon"].type("systemctl stop vigied")
+    for name in ("bordeaux", "marseille"):
+        federation.machines[name].type("systemctl start vigied")
+    wait_until("the service", lambda: is_accepted("10.8.0.3", "L2"), 60)
+    federation.install(rejoin)
+    if "only copy of local exam" not in federation.output:
+        raise Refused(f"the local exam was not named:\n{federation.output}")
+    exams = "vigie -C /etc/vigie/client.toml --json exams L1"
+    wait_until("the hand-over", lambda: "placer_order" in marseille.type(exams), 240)
+    federation.log_step("a rejoin waited for a quorum, named a local exam, and kept it")
 
 
 def change_personal_keys(federation: Federation) -> None:
@@ -120,6 +185,7 @@ def change_personal_keys(federation: Federation) -> None:
 
 def follow_runbooks(federation: Federation) -> None:
     for part in (add_and_remove_gateways, protect_patient_data, act_as_auditor, start_without_address,
-                 diagnose, change_personal_keys, encrypt_data_device):
+                 fill_other_disks, diagnose, change_personal_keys, encrypt_data_device, handle_a_halt,
+                 rejoin_with_a_local_exam):
         part(federation)
     federation.follow_at("install.md", "Wait for the clock at boot", "lyon")

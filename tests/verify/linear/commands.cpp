@@ -465,6 +465,7 @@ void Commands::operator()(const ApplyDirectory& c) {
   m.directory_followed_ &= !undecided();
   if (!done()) return;
   m.level_ = level;
+  trim_roster(brought);
   m.take_directory(std::move(brought));
 }
 
@@ -490,6 +491,14 @@ void Commands::operator()(const SetLevel& c) {
   const Level before = std::exchange(m.level_, std::max(m.level_, c.level));
   if (before < Level{11}) {
     for (const auto& [id, exam] : m.exams_) m.doubt_child_urgencies(exam);
+  }
+  const bool is_crowded =
+      m.directory_.roster.size() + limits::published_shifts_count > limits::roster_count;
+  if (before < Level{12} && c.level >= Level{12} && is_crowded && done()) {
+    Directory trimmed = m.directory_;
+    trim_roster(trimmed);
+    ++trimmed.version;
+    m.take_directory(std::move(trimmed));
   }
   if (before >= Level{10} || c.level < Level{10}) return;
   std::set<std::pair<PartyKind, std::uint32_t>> removed;

@@ -209,6 +209,7 @@ struct Commands {
   /// A site lead's own centre, or whose the duty is.
   bool may_steer(SiteId site) const;
   /// Is the exam on the list of what its hospital's guard left unread?
+  void trim_roster(Directory& directory, std::size_t spare = 0) const;
   bool is_to_hand_over(const Exam& exam) const;
   void raise(ExamId id, Exam& exam, const Engine& engine, const std::string& finding);
   /// The agreements that may be in force, first those whose quota may be used up (O22).

@@ -271,6 +271,7 @@ void Commands::joined(ExamId id, Exam& exam, const LinkOrder& c) {
     linked.message = known->second.message;
     linked.known = known->second.known;
     Exam* own = known->second.exam ? m.find(known->second.exam) : nullptr;
+    if (own) exam.vital_maybe |= own->vital_maybe;
     if (own && !own->blurred) {
       const Request& r = own->request;
       if (exam.request.region == Region::unknown) exam.request.region = r.region;

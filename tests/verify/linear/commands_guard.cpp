@@ -168,6 +168,12 @@ void Commands::operator()(const SetAway& c) {
   }
 }
 
+/// T70.
+void Commands::trim_roster(Directory& directory, std::size_t spare) const {
+  const auto now = m.utc(m.at_);
+  if (now && m.level_ >= Level{12}) drop_finished_shifts(directory.roster, *now, spare);
+}
+
 /// O21: the roster as it stands becomes another.
 void Commands::operator()(const SetShift& c) {
   reasoned(c.reason);
@@ -176,6 +182,7 @@ void Commands::operator()(const SetShift& c) {
          "it is another's centre");
   }
   Directory changed = m.directory_;
+  if (!c.before.person) trim_roster(changed, 1);
   const auto sound = change_roster(changed, c.before, c.after);
   if (!sound && m.directory_followed_) must(false, {sound.error().code});
   may(!m.directory_followed_, {E::stale, E::bad_value});

@@ -234,6 +234,9 @@ void Commands::operator()(const Submit& c) {
     const ExamId id = m.orders_[request.key].exam;
     if (Exam* exam = i < c.assessments.size() ? m.find(id) : nullptr) {
       exam->stopped_maybe |= c.assessments[i].impact == Impact::stop;
+      exam->vital_maybe |= c.assessments[i].vital_cue == VitalCue::procedure;
+      const bool may_be_raised = exam->vital_maybe && exam->protocol && !exam->protocol->vital;
+      if (may_be_raised) exam->urgency_known = false;
       file_under(id, *exam, {}, c.assessments[i].changes_filing);
     }
   }
@@ -291,6 +294,7 @@ void Commands::operator()(const Amend& c) {
   const bool is_move = c.identity && c.assessment.concerns.contains(Concern::patient);
   if (is_move && m.level_ >= Level{11}) m.blur(id_, *exam);
   amend(id_, *exam, c.request);
+  exam->vital_maybe |= c.assessment.vital_cue == VitalCue::procedure;
   exam->patient_changed |=
       c.assessment.impact == Impact::stop && c.assessment.concerns.contains(Concern::patient);
   if (c.assessment.changes_filing) resend(id_, *exam, seen || !c.seen);

@@ -105,6 +105,7 @@ void Commands::operator()(const Bypass& c) {
   may(exam->request.modality == Modality::unknown, {E::bad_value});
   if (!done()) return;
   if (!exam->imaged) exam->imaged = m.at_;  // from here on it is due
+  if (exam->vital_maybe) m.set_urgency(c.exam, *exam, Urgency::p0, false);
   out_of_regulation(c.exam, *exam);
   set(c.exam, *exam, m.ready_states());
 }

@@ -124,6 +124,7 @@ class Model {
     bool urgency_known = true, images_maybe = false;
     std::uint32_t images = 0, expected = 0;  ///< at most received; said to come, 0: nobody said
     std::optional<Protocol> protocol;
+    bool vital_maybe = false;    ///< its order has named a vital procedure (T68)
     bool phoned_maybe = false;   ///< linked to an order that had not arrived
     std::uint32_t hazards = 0;   ///< that have surely stopped it (T44)
     bool stopped = false;        ///< surely unacknowledged

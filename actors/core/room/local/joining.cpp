@@ -13,6 +13,7 @@
 #include "actors/core/room/rules/notices.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 #include "actors/core/room/rules/reports.hpp"
+#include "actors/core/room/rules/twins.hpp"
 
 namespace vigie::room {
 namespace {
@@ -46,18 +47,32 @@ void join_order(Context& ctx, Exam& exam, const Arrival& arrival) {
   const bool has_same_patient = agreed || !are_two_patients(ctx.state, exam.request, local.request);
   const Assessment there = local_assessment(ctx, arrival);
   // A quiet change gives way to one that matters.
-  const bool is_quiet_here = there.impact == Impact::stop && !was_amended(exam) &&
-                             !has_event(exam, EventKind::order_linked) &&
+  const bool is_quiet_here = !was_amended(exam) && !has_event(exam, EventKind::order_linked) &&
                              exam.request.patient_key == local.request.patient_key;
-  if (is_changed_there && (!is_changed_here || is_quiet_here) && has_same_patient) {
+  const bool gives_way = !is_changed_here || (is_quiet_here && there.impact == Impact::stop);
+  if (is_changed_there && gives_way && has_same_patient)
     return apply_changed_order(ctx, exam, local.request, there);
-  }
-  const bool differs = is_other_exam(ctx, exam, local);
-  if (is_changed_there ? there.impact != Impact::quiet || differs : !is_changed_here && differs) {
+  if (is_changed_here && !is_changed_there) return;  // the shared order is the newer one
+  // Neither version can be preferred, so a person decides if the difference matters.
+  const bool loses_change = is_changed_there && there.impact != Impact::quiet;
+  if (loses_change || is_other_exam(ctx, exam, local)) {
     open_conflict(ctx, exam, "la demande diffère de celle reçue en autonomie : appeler l'hôpital");
     if (there.impact == Impact::stop)
       stop_exam(ctx, exam, there.concerns | Concerns::of(Concern::set_aside));
   }
+}
+
+/// Its sender was told that it is sent, so an unread message displaces one that has been read.
+void join_message(const Context& ctx, Exam& exam, const ExamMessage& message) {
+  auto& all = exam.messages;
+  if (all.size() >= limits::messages_count) {
+    if (!levels::continues_when_full(ctx.level()) || !is_unread(exam, message)) return;
+    const auto read =
+        std::ranges::find_if(all, [&](const auto& one) { return !is_unread(exam, one); });
+    if (read == all.end()) return;
+    all.erase(read);
+  }
+  all.push_back(message);
 }
 
 void join_history(Context& ctx, Exam& exam, const Arrival& arrival) {
@@ -80,8 +95,7 @@ void join_history(Context& ctx, Exam& exam, const Arrival& arrival) {
   }
   for (const ExamMessage& message : local.messages) {
     const bool is_known = std::ranges::count(exam.messages, message.id, &ExamMessage::id) > 0;
-    if (is_known || exam.messages.size() >= limits::messages_count) continue;
-    exam.messages.push_back(message);
+    if (!is_known) join_message(ctx, exam, message);
   }
   join_results(ctx, exam, local);
   add_missing(exam.findings, local.findings, limits::findings_count);
@@ -299,6 +313,25 @@ void join_ending(Context& ctx, Exam& exam, const Arrival& arrival) {
   }
 }
 
+/// Whether a local room's task still needs doing on the shared exam.
+bool is_carried_over(TaskKind task, const Exam& exam) {
+  switch (task) {
+    case TaskKind::identity:
+    case TaskKind::review_change:
+    case TaskKind::phoned_before:
+    case TaskKind::unapproved_scan:
+      return true;
+    case TaskKind::urgency_asked:
+      return is_open(exam);  // the urgency matters until the report
+    case TaskKind::images_after_report:
+      return is_final(exam.state);  // otherwise its reader will see the images
+    case TaskKind::phone_preliminary:
+      return exam.state == ExamState::validated;  // until the report is delivered
+    default:
+      return false;
+  }
+}
+
 void join_tasks(Context& ctx, Exam& exam, const Arrival& arrival) {
   const Exam& local = arrival.exam;
   if (has(local.flags, ExamFlag::reader_regulated) &&
@@ -315,14 +348,10 @@ void join_tasks(Context& ctx, Exam& exam, const Arrival& arrival) {
     finding.critical = local.critical;
     raise_critical(ctx, exam, finding);
   }
+  if (has_task(local, TaskKind::phoned_before))
+    exam.has_only_similar_twins = local.has_only_similar_twins && !has_likely_twin(exam);
   for (const Task& task : local.tasks) {
-    const bool is_carried =
-        task.kind == TaskKind::identity || task.kind == TaskKind::review_change ||
-        task.kind == TaskKind::phoned_before || task.kind == TaskKind::unapproved_scan ||
-        (task.kind == TaskKind::urgency_asked && is_open(exam)) ||
-        (task.kind == TaskKind::images_after_report && is_final(exam.state)) ||
-        (task.kind == TaskKind::phone_preliminary && exam.state == ExamState::validated);
-    if (is_carried && !is_text_review(local, task.kind))
+    if (is_carried_over(task.kind, exam) && !is_text_review(local, task.kind))
       open_task(ctx, exam, task.kind, ctx.rules().task);
   }
   if (has_task(local, TaskKind::review_change))
@@ -337,16 +366,19 @@ bool was_amended(const Exam& exam) {
 
 bool is_other_exam(const Context& ctx, const Exam& exam, const Exam& local) {
   const Request &one = exam.request, &other = local.request;
-  // A copy and its original that only changed quietly have two names for one procedure.
-  const bool is_recoded = levels::assesses_changes(ctx.level()) && local.local.shared &&
-                          !was_amended(exam) && !was_amended(local);
-  const bool names_procedures = !one.procedure.empty() && !other.procedure.empty() && !is_recoded;
+  if (is_another(one.patient_key, other.patient_key)) return true;
+  if (are_two_patients(ctx.state, one, other)) return true;
+  if (one.side != other.side) return true;
+  // A value that only one of them states is no difference.
   const bool names_modalities =
       one.modality != Modality::unknown && other.modality != Modality::unknown;
-  return is_another(one.patient_key, other.patient_key) ||
-         are_two_patients(ctx.state, one, other) || one.side != other.side ||
-         (names_procedures && one.procedure != other.procedure) ||
-         (names_modalities && one.modality != other.modality);
+  if (names_modalities && one.modality != other.modality) return true;
+  if (one.procedure.empty() || other.procedure.empty()) return false;
+  // A copy and its original that only changed quietly have two names for one procedure.
+  const bool is_copy = levels::assesses_changes(ctx.level()) && local.local.shared;
+  const bool is_amended = was_amended(exam) || was_amended(local);
+  if (is_copy && !is_amended) return false;
+  return one.procedure != other.procedure;
 }
 
 void join_exam(Context& ctx, Exam& exam, const Arrival& arrival) {
@@ -354,6 +386,7 @@ void join_exam(Context& ctx, Exam& exam, const Arrival& arrival) {
   const Exam shared = exam;
   set_flag(exam, ExamFlag::local, true);
   settle_claim(ctx, exam);
+  exam.vital_cue = std::max(exam.vital_cue, local.vital_cue);
   join_order(ctx, exam, arrival);
   if (local.id != exam.id) add_missing(exam.local.numbers, {local.id}, limits::local_numbers_count);
   // Only the order's number says that they are one exam, and it may be of two patients.

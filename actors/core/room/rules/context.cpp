@@ -88,6 +88,7 @@ std::shared_ptr<const ExamCard> card_of(const Exam& exam) {
   card->instructions = exam.instructions;
   card->revision = exam.stops.revision();
   card->unacked = exam.stops.unacked;
+  card->vital_cue = pending_cue(exam);
   card->in_progress = is_read_during_scan(exam);
   return card;
 }

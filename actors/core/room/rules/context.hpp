@@ -244,6 +244,10 @@ void follow_duty(Context& ctx);
 // roster.cpp
 /// Forgets the swaps that a new roster has undone, or whose person or centre is gone.
 void drop_undone_swaps(Directory& directory);
+/// T70. @param spare The number of shifts that the caller will add.
+void trim_roster(const Context& ctx, Directory& directory, std::size_t spare = 0);
+/// For a roster that has filled up below level 12.
+void trim_crowded_roster(Context& ctx);
 /// When the roster says something else; 0: never.
 FedTime roster_due(const State& state);
 /// Follows the roster's turns: tells who did not come (O21). @return true: others may read now.

@@ -311,14 +311,26 @@ constexpr bool protects_hazards(Level level) { return level >= Level{12}; }
 constexpr bool compares_like_stays(Level level) { return level >= Level{12}; }
 /// Closing the task `identity` can give the exam the identity that was in doubt (T66).
 constexpr bool confirms_identity(Level level) { return level >= Level{12}; }
+/// A stored health finding can have the date at which a certificate ends.
+constexpr bool dates_findings(Level level) { return level >= Level{12}; }
 /// A node that supports this level can expand compressed snapshot chunks.
 inline constexpr Level of_compressed_snapshots{12};
 /// Between the RIS's "started" and "done", a pause in the images completes only a P0 or P1 (T67).
 constexpr bool awaits_end_of_scan(Level level) { return level >= Level{12}; }
 /// Images that are deleted or unlinked after the report give its author a task (T30).
 constexpr bool reviews_removed_images(Level level) { return level >= Level{12}; }
+/// A request that names a vital protocol ranks as vital until it is regulated (T68).
+constexpr bool keeps_vital_cue(Level level) { return level >= Level{12}; }
+/// A suspected duplicate records whether it is a mere resemblance.
+constexpr bool grades_twins(Level level) { return level >= Level{12}; }
 /// A hazard stops only a scan that it bears on, and delays no images that exist (T63).
 constexpr bool weighs_hazards(Level level) { return level >= Level{12}; }
+/// A change of the roster drops old finished shifts, and the swaps that concern them (T70).
+constexpr bool drops_finished_shifts(Level level) { return level >= Level{12}; }
+/// An idle exam comes last in a cut list, and the loss of a centre opens no task for it (T71).
+constexpr bool knows_idle_exams(Level level) { return level >= Level{12}; }
+/// An exam's full lists neither block a withdrawal nor hide a local room's unread message (T72).
+constexpr bool continues_when_full(Level level) { return level >= Level{12}; }
 /// A scan is no incident once a regulator has reviewed the change (T64).
 constexpr bool settles_by_review(Level level) { return level >= Level{12}; }
 

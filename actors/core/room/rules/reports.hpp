@@ -37,6 +37,8 @@ void hold_text(Exam& exam, Report text);
 Report make_report(const Context& ctx, ReportId id, const Epoch& epoch, const std::string& text);
 /// That of the newest whole text, or of an addendum to it; empty: none.
 std::string critical_mark(const Exam& exam);
+/// A critical result is not settled, or is in a held or late text.
+bool has_unseen_critical(const Exam& exam);
 /// Another version fits into the exam's record.
 bool has_space_for_text(const Exam& exam);
 /// That person has signed a version of the exam's report, one of its regions, or its draft.

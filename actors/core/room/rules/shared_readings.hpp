@@ -86,8 +86,10 @@ inline bool is_settled(const Exam& exam, const CriticalMark& mark) {
 inline bool has_open_mark(const Exam& exam) {
   return has(exam.flags, ExamFlag::critical) && !exam.critical_marks.empty();
 }
-/// Settles the marks that the caller knew. @return Whether none is left.
-bool settle_phoned_marks(const Context& ctx, Exam& exam, LogIndex seen);
+/// Settles the marks that the sender was shown. @return Whether none is left.
+bool settle_shown_marks(const Context& ctx, Exam& exam, LogIndex seen);
+/// For an acknowledgement that has left a mark: every screen, also an older one, is told again.
+Answer repeat_newer_mark(Context& ctx, Exam& exam);
 void join_marks(Context& ctx, Exam& exam, const Exam& local);
 /// Several findings in one mark are separated by " ; ". Each is added once, while there is space.
 void add_finding(std::string& findings, std::string_view finding);

@@ -38,6 +38,10 @@ inline bool has_twin(const State& shared, const Exam& local) {
 /// Opens phoned_before on the exam that is not reported yet, or local_conflict if both are.
 /// @return True if they are almost certainly the same.
 bool report_twins(Context& ctx, Exam& exam, const std::vector<TwinCandidate>& twins);
+/// It has the task phoned_before, and for more than a resemblance.
+bool has_likely_twin(const Exam& exam);
+/// The numbers of the exams for which it has the task phoned_before.
+std::vector<std::string> suspected_twins(const Exam& exam);
 /// Keeps what a comparison needs of a reported exam, if its twin may come after it has closed.
 void remember_for_twins(Context& ctx, const Exam& exam);
 /// The exam has its written order now, so no other exam is suspected of being that.

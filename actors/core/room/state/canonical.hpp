@@ -392,6 +392,7 @@ constexpr PartyKind last_of(PartyKind) { return PartyKind::centre; }
 constexpr Modality last_of(Modality) { return Modality::other; }
 constexpr Region last_of(Region) { return Region::whole_body; }
 constexpr Side last_of(Side) { return Side::both; }
+constexpr AuthorStep last_of(AuthorStep) { return AuthorStep::ask_for_exam; }
 constexpr InstructionKind last_of(InstructionKind) { return InstructionKind::second_opinion; }
 constexpr ReceivedVia last_of(ReceivedVia) { return ReceivedVia::phoned; }
 constexpr Injection last_of(Injection) { return Injection::yes; }
@@ -407,6 +408,7 @@ constexpr Verdict last_of(Verdict) { return Verdict::unknown; }
 constexpr StudyState last_of(StudyState) { return StudyState::gone; }
 constexpr Filter last_of(Filter) { return Filter::shift_end; }
 constexpr Purpose last_of(Purpose) { return Purpose::replacement; }
+constexpr VitalCue last_of(VitalCue) { return VitalCue::procedure; }
 constexpr DeliveryFault last_of(DeliveryFault) { return DeliveryFault::refused; }
 constexpr DeliveryState last_of(DeliveryState) { return DeliveryState::failed; }
 constexpr Regulation last_of(Regulation) { return Regulation::none; }

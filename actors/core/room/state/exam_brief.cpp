@@ -23,6 +23,7 @@ bool has_had_reader(const Exam& exam) {
 bool has_follow_up(const Exam& exam) {
   using enum ExamFlag;
   if (has(exam.flags, critical | late_report | cancel_asked | urgency_lowered | local)) return true;
+  if (pending_cue(exam) == VitalCue::procedure) return true;
   return exam.open_by || exam.instructions_issued > 0 || !exam.tasks.empty() ||
          !exam.notes.empty() || !exam.messages.empty();
 }

@@ -307,6 +307,7 @@ struct Scalars {
   std::vector<CentreContact> contacts;     ///< level 10
   std::vector<ResendTask> resends;         ///< at most one for a hospital and a centre; level 10
   std::vector<PlannedStop> planned_stops;  ///< the oldest first; level 11
+  FedTime level_12_at;                     ///< when the room reached that level (idle.hpp)
 };
 template <class F, Is<ClockStep> T>
 void fields(F&& f, T& x) {
@@ -321,7 +322,8 @@ void fields(F&& f, T& x) {
   f(x.index, x.at, x.utc_offset, x.level, x.doors, x.unreachable, x.archive_hash, x.archived,
     x.submitted, x.reopened, x.members, x.duty, x.site_work, x.guard_counts, x.engine_counts,
     x.overflowing, x.roster_seen);
-  f.tails(x.local, x.cut_ended_at, x.clock_steps, x.contacts, x.resends, x.planned_stops);
+  f.tails(x.local, x.cut_ended_at, x.clock_steps, x.contacts, x.resends, x.planned_stops,
+          x.level_12_at);
 }
 
 /// Digest's and index's name of an order key.

@@ -6,6 +6,7 @@ import type {AccountChange, KeyExpiry, RecoveryCodes, TotpSecret} from '../commo
 import {tr} from '../common/labels';
 import {call} from '../common/link';
 import {usePolling} from '../common/queries';
+import {dayAndTime} from '../common/time';
 import type {Me} from '../common/types';
 import {Button, Dialog} from '../design/controls';
 import {Form, useNewPassword, usePassword} from './forms';
@@ -118,18 +119,18 @@ function factorAdvice({second_factor: {totp, oidc}, recovery}: Me) {
 
 /** Warns of what could keep the user from logging in. */
 export function AccountBanners({me, onOpen}: {me: Me; onOpen: () => void}) {
-  const [expiry, setExpiry] = useState('');
+  const [expiry, setExpiry] = useState<KeyExpiry | null>(null);
   const ask = () => {
-    call<KeyExpiry>('key-expiry').then(
-      ({warning}) => setExpiry(warning),
-      () => {},
-    );
+    call<KeyExpiry>('key-expiry').then(setExpiry, () => {});
   };
   useEffect(ask, [me]);
   usePolling(ask, 60_000);
   return (
     <>
-      <Advice text={expiry} />
+      {expiry?.warning && <Advice text={tr('expiry_at', expiry.warning, dayAndTime(expiry.until))} />}
+      {expiry?.expiries?.map(({id, what = '', until}) => (
+        <Advice key={id} text={tr('expiry_at', what, dayAndTime(until))} />
+      ))}
       <Advice text={factorAdvice(me)} onOpen={onOpen} />
     </>
   );

@@ -3,7 +3,10 @@
 import {addTexts} from '../common/labels';
 
 addTexts({
-  locked_silent: ['Cet écran ne sonnera qu’une fois déverrouillé.', 'This screen cannot ring until unlocked.'],
+  locked_silent: [
+    'Cet écran ne sonnera qu’une fois déverrouillé.',
+    'This screen cannot ring until unlocked.',
+  ],
   login: ['Connexion', 'Log in'],
   name: ['Nom', 'Name'],
   password: ['Mot de passe', 'Password'],
@@ -97,6 +100,7 @@ addTexts({
     'Code de secours utilisé ; il en reste {0}. Si votre téléphone est perdu, changez d’application d’authentification.',
     'You used a recovery code, and have {0} left. If your phone is lost, replace the authenticator app.',
   ],
+  expiry_at: ['{0} Échéance : {1}.', '{0} End: {1}.'],
   recovery_none: [
     'Créez des codes de secours, pour pouvoir vous connecter sans votre téléphone.',
     'Create recovery codes, so that you can log in without your phone.',

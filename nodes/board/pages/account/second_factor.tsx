@@ -83,12 +83,18 @@ export function TotpSetup({offer, confirm, onDone}: TotpSetupProps) {
 /** The body of the refusal `second_factor`. */
 export type Pending = {methods: string[]; setup: boolean; recovery: boolean; provider?: string};
 
-const returnKey = 'vigie.return_to';
+export const returnKey = 'vigie.return_to';
 
 /** The provider returns to `/`, so the tab remembers the page that the user asked for. */
-function leaveFor(url: string) {
+async function leaveFor(begin: () => Promise<{url: string}>) {
+  const {url} = await begin();
   sessionStorage.setItem(returnKey, location.hash);
   location.assign(url);
+}
+
+export function providerResponse(): Json {
+  const query = new URLSearchParams(location.search);
+  return Object.fromEntries(['code', 'state', 'iss'].map((name) => [name, query.get(name) ?? '']));
 }
 
 /**
@@ -96,12 +102,10 @@ function leaveFor(url: string) {
  * @returns why it failed; empty otherwise
  */
 export async function returnFromProvider(): Promise<string> {
-  const query = new URLSearchParams(location.search);
-  if (!query.has('state')) return '';
+  const response = providerResponse();
+  if (!response.state) return '';
   history.replaceState(null, '', '/' + (sessionStorage.getItem(returnKey) ?? ''));
   sessionStorage.removeItem(returnKey);
-  const response: Json = {};
-  for (const name of ['code', 'state', 'iss']) response[name] = query.get(name) || '';
   return loginCall('oidc/finish', response).then(
     () => '',
     (error) => {
@@ -116,15 +120,19 @@ interface SecondFactorProps {
   onIn: () => void;
   onExpired: () => void;
   onTry: () => void;
+  /** A renewal has its own way to the board, and to the provider. */
+  ask?: typeof loginCall;
+  visit?: typeof leaveFor;
 }
 
-export function SecondFactor({pending, onIn, onExpired, onTry}: SecondFactorProps) {
+export function SecondFactor(props: SecondFactorProps) {
+  const {pending, onIn, onExpired, onTry, ask = loginCall, visit = leaveFor} = props;
   const [offer, setOffer] = useState<TotpSecret | null>(null);
   const [isLost, setIsLost] = useState(false);
   const [state, run] = useAction();
   const step = <T,>(path: string, body: object) => {
     onTry();
-    return loginCall<T>(path, body).catch((error) => {
+    return ask<T>(path, body).catch((error) => {
       if (error.code === 'log_in') onExpired();
       throw error;
     });
@@ -136,7 +144,7 @@ export function SecondFactor({pending, onIn, onExpired, onTry}: SecondFactorProp
   const hasProvider = pending.methods.includes('oidc');
   const asksRecovery = isLost && pending.recovery;
   const kind = asksRecovery ? 'recovery_code' : 'totp_code';
-  const toProvider = () => run(() => step<{url: string}>('oidc/begin', {}).then(({url}) => leaveFor(url)));
+  const toProvider = () => run(() => visit(() => step('oidc/begin', {})));
   return (
     <>
       {!hasCode && <p>{tr(hasProvider || pending.setup ? 'factor_required' : 'factor_none')}</p>}

@@ -15,6 +15,7 @@ import {Checklist, checklistOf, checksFor, type Corrections} from '../exam/check
 import {patientLine} from '../exam/facts';
 import {NewTexts} from '../exam/history';
 import {ChangedValues, IdentityWarnings} from '../exam/order';
+import {seenResults} from '../waits/causes';
 import {InstructionCall, ResultCall, resultCallOf} from '../waits/instructions';
 import {
   actionLabel,
@@ -77,6 +78,7 @@ async function perform({host, exam, action}: ActionProps, values: Values): Promi
   }
 }
 
+const settlesResults = ({name}: Action) => name === 'tell_result' || name === 'ack_critical';
 const effectKey = ({host, action}: ActionProps) => `effect_${host.screen}_${action.name}`;
 
 /** Comes first, so that an early Enter chooses nothing. */
@@ -158,12 +160,12 @@ function useRiskReview(details: Exam | null, directory: Directory | null) {
 }
 
 /** A call covers the results on screen, so one that arrives during the call must be confirmed. */
-function useResultReview(details: Exam | null, {name}: Action) {
+function useResultReview(details: Exam | null, action: Action) {
   const newest = details && (details.result_index ?? 0);
   const first = useRef(newest);
   first.current ??= newest;
   const [confirmed, setConfirmed] = useState<number | null>(null);
-  if (name !== 'tell_result' || newest === first.current) return {content: null, isPassed: true};
+  if (!settlesResults(action) || newest === first.current) return {content: null, isPassed: true};
   const content = (
     <>
       {details && !resultCallOf(details) && <ReportTexts reports={reportsInForce(details).slice(-1)} />}
@@ -183,7 +185,7 @@ function ActionDialog(props: ActionProps) {
   const directory = useDirectory();
   const [details, again] = useExam(host.link, exam.exam);
   // Not every role gets an event for a new text or instruction.
-  usePolling(() => ['tell_result', 'record_call'].includes(action.name) && again(), 2000);
+  usePolling(() => (settlesResults(action) || action.name === 'record_call') && again(), 2000);
   const newResult = useResultReview(details, action);
   const reviewRisks = useRiskReview(details, directory);
   const [corrections, setCorrections] = useState<Corrections>({});
@@ -220,8 +222,7 @@ function ActionDialog(props: ActionProps) {
     ...inputOf(field, {...props, exam: newest}, directory),
   }));
   const confirm = async (values: Values) => {
-    // A `seen` of 0 would cover every result, also a first one that is not on screen yet.
-    const shown = action.name === 'tell_result' && {seen: newest.result_index || 1};
+    const shown = settlesResults(action) && seenResults(newest);
     const fixed = {...action.fixed, ...shown, checklist: checklistOf(checks(values))};
     const done = await perform({...props, action: {...action, fixed}}, values);
     host.open(null);
@@ -251,7 +252,7 @@ function ActionDialog(props: ActionProps) {
       {details && action.name === 'take_over' && <PhonedResults exam={details} />}
       {action.name === 'provide_info' && <p className="callout calm">{newest.open_question}</p>}
       {action.name === 'record_call' && <InstructionCall row={exam} newest={newest} />}
-      {action.name === 'tell_result' && <ResultCall exam={newest} />}
+      {settlesResults(action) && <ResultCall exam={newest} />}
     </FormDialog>
   );
 }
@@ -267,7 +268,7 @@ export function ActionButton({host, exam, action, wording, ...appearance}: Actio
   const [state, run] = useAction();
   const props = {host, exam, action, wording};
   const start = () =>
-    action.fields.length > 0 || hasText(effectKey(props))
+    action.fields.length > 0 || hasText(effectKey(props)) || settlesResults(action)
       ? host.open(() => <ActionDialog {...props} />)
       : run(async () => host.onDone(await perform(props, {}), {}));
   return (

@@ -10,6 +10,7 @@ import type {SectionProps} from '../common/screen';
 import {EmptyPanel, PageHeader, Tabs} from '../design/layout';
 import {AuditTab} from './audit';
 import {DirectoryTab} from './directory';
+import {ExpiriesTab} from './expiries';
 import {FeedsTab} from './feeds';
 import {KeysTab} from './keys';
 import type {TabProps} from './parts';
@@ -24,6 +25,7 @@ const tabs: Record<TabName, ComponentType<TabProps>> = {
   audit: AuditTab,
   directory: DirectoryTab,
   tables: TablesTab,
+  expiries: ExpiriesTab,
 };
 
 export function Administration(props: SectionProps) {

@@ -24,13 +24,12 @@ addTexts({
   admin_search: ['Interroger', 'Query'],
   admin_records: ['Enregistrements', 'Records'],
   admin_audit_scope: [
-    'Tous les centres, du plus ancien au plus récent. Votre consultation est elle-même enregistrée.',
-    'All centres, oldest first. Your query is itself recorded.',
+    'Tous les centres, {0}. Votre consultation est elle-même enregistrée.',
+    'All centres, {0}. Your query is itself recorded.',
   ],
-  admin_none_yet: [
-    'Rien jusqu’ici : le journal n’est pas encore lu en entier',
-    'Nothing so far: the trail has not been read to its end',
-  ],
+  admin_newest_first: ['du plus récent au plus ancien', 'newest first'],
+  admin_oldest_first: ['du plus ancien au plus récent', 'oldest first'],
+  admin_searching: ['La recherche continue…', 'Still searching…'],
   admin_time: ['Heure', 'Time'],
   admin_action: ['Action', 'Action'],
   admin_detail: ['Détail technique', 'Technical detail'],
@@ -165,28 +164,43 @@ interface Found extends AuditPage {
   isBusy: boolean;
   failure: string;
 }
-const nothingYet: Found = {records: [], next: '', missing: [], isBusy: true, failure: ''};
+const nothingYet: Found = {records: [], next: '', missing: [], newest_first: true, isBusy: true, failure: ''};
+const recordsPerLoad = 100;
 
-/** The records so far, and a function that loads a page; the empty page starts again. */
+function withPage(before: Found, {records, next, missing, newest_first}: AuditPage): Found {
+  const earlier = before.missing.filter((old) => !missing.some((one) => one.centre === old.centre));
+  const all = [...before.records, ...records];
+  if (newest_first) all.sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
+  return {...before, records: all, next, newest_first, missing: [...earlier, ...missing]};
+}
+
+/**
+ * The records so far, and a function that loads more from a page on; the empty page starts again.
+ * A long search comes in several replies, each of which is shown at once.
+ */
 function useAudit(filters: Query): [Found, (page: string) => void] {
   const [found, setFound] = useState(nothingYet);
   const latest = useRef(0);
-  const load = (page: string) => {
+  const load = async (page: string) => {
     const number = ++latest.current;
-    const before = page ? found : nothingYet;
-    const show = (changes: Partial<Found>) => {
-      if (number === latest.current) setFound({...before, isBusy: false, failure: '', ...changes});
-    };
-    show({isBusy: true});
-    call<AuditPage>('audit', auditCriteria(filters, page)).then(
-      ({records, next, missing}) => {
-        const earlier = before.missing.filter((old) => !missing.some((one) => one.centre === old.centre));
-        show({records: [...before.records, ...records], next, missing: [...earlier, ...missing]});
-      },
-      (error: Refused) => show({failure: error.message || tr('unreachable')}),
-    );
+    let shown = page ? {...found, isBusy: true, failure: ''} : nothingYet;
+    const wanted = shown.records.length + recordsPerLoad;
+    try {
+      do {
+        setFound(shown);
+        shown = withPage(shown, await call<AuditPage>('audit', auditCriteria(filters, shown.next)));
+      } while (number === latest.current && shown.next && shown.records.length < wanted);
+    } catch (error) {
+      shown = {...shown, failure: (error as Refused).message || tr('unreachable')};
+    }
+    if (number === latest.current) setFound({...shown, isBusy: false});
   };
-  useEffect(() => load(''), [filters]);
+  useEffect(() => {
+    load('');
+    return () => {
+      latest.current++;
+    };
+  }, [filters]);
   return [found, load];
 }
 
@@ -319,7 +333,8 @@ export function AuditTab({me, link, address, directory}: TabProps) {
       <Panel title={tr('admin_records')} count={records.length} isFlush region="audit">
         <p className="admin-note">
           {me.establishment && tr('admin_audit_confined', placeName(me.establishment))}{' '}
-          {tr('admin_audit_scope')}
+          {tr('admin_audit_scope', tr(found.newest_first ? 'admin_newest_first' : 'admin_oldest_first'))}{' '}
+          {isBusy && next && <b>{tr('admin_searching')}</b>}
         </p>
         {records.length > 0 && (
           <Table
@@ -330,9 +345,7 @@ export function AuditTab({me, link, address, directory}: TabProps) {
           />
         )}
         {records.length === 0 && isBusy && <Pending />}
-        {records.length === 0 && !isBusy && !failure && (
-          <Empty icon="search" title={tr(next ? 'admin_none_yet' : 'admin_no_match')} />
-        )}
+        {records.length === 0 && !isBusy && !failure && <Empty icon="search" title={tr('admin_no_match')} />}
         {next && (
           <div className="admin-footer">
             <Button label={tr('show_more')} disabled={isBusy} onClick={() => load(next)} />

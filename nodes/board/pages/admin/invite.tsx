@@ -1,4 +1,4 @@
-// Invites a person of the directory or a new radiologist, and shows the link.
+// Invites a person of the directory or a new one of any role, and shows the link.
 
 import {useState} from 'react';
 
@@ -11,7 +11,13 @@ import {personOptions} from './parts';
 
 addTexts({
   invite: ['Inviter une personne', 'Invite a person'],
-  invite_new: ['Nouveau radiologue', 'New radiologist'],
+  invite_new: ['Nouvelle personne : {0}', 'New person: {0}'],
+  invite_hospital: ['Hôpital', 'Hospital'],
+  invite_any_hospital: ['Tous les hôpitaux', 'All hospitals'],
+  invite_area: ['Territoire', 'Area'],
+  invite_further_role: ['Autre rôle', 'Further role'],
+  invite_wrong_hospital: ['Choisissez l’hôpital.', 'Choose the hospital.'],
+  invite_wrong_area: ['Choisissez le territoire.', 'Choose the area.'],
   invite_person: ['Prénom et nom', 'Full name'],
   invite_rpps: ['Numéro RPPS', 'RPPS number'],
   invite_centre: ['Centre', 'Centre'],
@@ -19,7 +25,10 @@ addTexts({
   invite_all: ['TDM, IRM et radiographie', 'CT, MRI and X-ray'],
   invite_no_mri: ['TDM et radiographie', 'CT and X-ray'],
   invite_regulator_until: ['Qualifié pour la régulation jusqu’au', 'Qualified as a regulator until'],
-  invite_wrong_person: ['Vérifiez le nom.', 'Check the name.'],
+  invite_wrong_person: [
+    'Ce nom est invalide ou déjà dans l’annuaire. Choisissez la personne dans la liste, ou distinguez les homonymes.',
+    'This name is invalid or already in the directory. Choose the person from the list, or make a namesake’s name differ.',
+  ],
   invite_wrong_rpps: [
     'Ce numéro RPPS est erroné, ou figure déjà dans l’annuaire.',
     'This RPPS number is mistyped, or is already in the directory.',
@@ -34,27 +43,68 @@ addTexts({
   ],
 });
 
+/** What each role is asked besides a name. `?` marks an optional field. */
+const fieldsOfRole: Record<string, string[]> = {
+  reader: ['rpps', 'centre', 'modalities', 'regulator_until?', 'further_role?'],
+  requester: ['hospital', 'rpps?'],
+  technologist: ['hospital', 'rpps?'],
+  regulator: ['centre', 'regulator_until', 'rpps?'],
+  assistant: ['centre?', 'hospital?'],
+  duty_head: ['centre?'],
+  site_lead: ['centre'],
+  administrator: [],
+  support: [],
+  auditor: ['hospital?'],
+  observer: ['hospital?'],
+  agency: ['area'],
+};
+
+/** The first field holds a new person's role, or a known person's id. No hospital is preselected. */
 function inviteFields(directory: Directory): FormField[] {
-  const ofNew = (key: string, more: Partial<FormField> = {}) => ({
-    key,
-    label: tr('invite_' + key),
-    when: {key: 'id', value: 'new'},
-    ...more,
-  });
-  const people: Option[] = [['new', tr('invite_new')], ...personOptions(directory)];
-  const centres = directory.sites.map(({name}): Option => [name, placeName(name)]);
-  const modalities: Option[] = [
-    ['CT,MR,CR,DX', tr('invite_all')],
-    ['CT,CR,DX', tr('invite_no_mri')],
-  ];
+  const places = (list: {name?: string}[] = []) =>
+    list.map(({name = ''}): Option => [name, placeName(name)]).sort((a, b) => a[1].localeCompare(b[1], 'fr'));
+  const choices: Record<string, Option[]> = {
+    centre: directory.sites.map(({name}) => [name, placeName(name)]),
+    hospital: places(directory.establishments),
+    area: places(directory.areas),
+    modalities: [
+      ['CT,MR,CR,DX', tr('invite_all')],
+      ['CT,CR,DX', tr('invite_no_mri')],
+    ],
+    further_role: ['duty_head', 'site_lead', 'administrator'].map((role) => [role, tr('role_' + role)]),
+  };
+  const fieldOf = (role: string, name: string): FormField => {
+    const key = name.replace('?', '');
+    const isOptional = key !== name;
+    const field = {
+      key: `${role}.${key}`,
+      label: tr('invite_' + key),
+      isOptional,
+      when: {key: 'id', value: role},
+    };
+    const options = choices[key];
+    if (key === 'person') return {...field, key}; // the name survives a change of role
+    if (!options) return {...field, type: key === 'regulator_until' ? 'date' : undefined};
+    if (isOptional)
+      return {...field, options: [['', key === 'hospital' ? tr('invite_any_hospital') : '–'], ...options]};
+    if (key === 'hospital' || key === 'area')
+      return {...field, options: [['', tr('admin_choose')], ...options]};
+    return {...field, options, value: options[0][0]};
+  };
+  const roles = Object.keys(fieldsOfRole);
+  const newPeople = roles.map((role): Option => [role, tr('invite_new', tr('role_' + role))]);
   return [
-    {key: 'id', label: tr('person'), value: 'new', options: people},
-    ofNew('person'),
-    ofNew('rpps'),
-    ofNew('centre', {options: centres, value: centres[0][0]}),
-    ofNew('modalities', {options: modalities, value: modalities[0][0]}),
-    ofNew('regulator_until', {type: 'date', isOptional: true}),
+    {key: 'id', label: tr('person'), value: 'reader', options: [...newPeople, ...personOptions(directory)]},
+    ...roles.flatMap((role) => ['person', ...fieldsOfRole[role]].map((name) => fieldOf(role, name))),
   ];
+}
+
+function inviteeOf({id, ...values}: Record<string, string>) {
+  if (!(id in fieldsOfRole)) return {person: id};
+  const {further_role: further = '', ...details} = Object.fromEntries(
+    Object.entries(values).map(([key, value]) => [key.replace(id + '.', ''), value]),
+  );
+  return {...details, roles: `${id} ${further}`};
 }
 
 export function InviteDialog({directory, onClose}: {directory: Directory; onClose: () => void}) {
@@ -70,8 +120,8 @@ export function InviteDialog({directory, onClose}: {directory: Directory; onClos
       </FormDialog>
     );
   }
-  const invite = ({id, ...radiologist}: Record<string, string>) =>
-    call<Invitation>('keys/invite', id === 'new' ? radiologist : {person: id}).then(setMade, (error) => {
+  const invite = (values: Record<string, string>) =>
+    call<Invitation>('keys/invite', inviteeOf(values)).then(setMade, (error) => {
       throw error.body?.field ? new Refused(error.code, tr('invite_wrong_' + error.body.field)) : error;
     });
   return (

@@ -304,7 +304,11 @@ function keyColumns(list: KeyList, open: Open): Column<KeyRow>[] {
         <span className={row.until ? 'number' : 'soft'}>{dateText(row.until) || tr('admin_no_end')}</span>
       ),
     },
-    {title: tr('admin_key_start'), from: 'laptop', cell: (row) => <code>{keyFingerprint(row.public)}</code>},
+    {
+      title: tr('admin_key_start'),
+      from: 'laptop',
+      cell: (row) => row.kind !== 'invitation' && <code>{keyFingerprint(row.public)}</code>,
+    },
     {title: tr('number'), from: 'laptop', isNumeric: true, cell: (row) => row.id},
     {title: tr('admin_actions'), isNumeric: true, cell: (row) => <KeyActions row={row} open={open} />},
   ];

@@ -13,6 +13,7 @@ export const tabRoles = {
   audit: ['auditor'],
   directory: ['administrator', 'support', 'duty_head', 'auditor'],
   tables: ['administrator', 'duty_head', 'site_lead'],
+  expiries: ['administrator', 'support', 'duty_head', 'site_lead'],
 };
 export type TabName = keyof typeof tabRoles;
 export const tabNames = Object.keys(tabRoles) as TabName[];
@@ -99,6 +100,7 @@ export function auditCriteria(filters: Query, page: string): AuditCriteria {
     kind: (filters.kind as AuditKind) || undefined,
     from: filters.from ? timestampOf(filters.from, 0) : undefined,
     until: filters.until ? timestampOf(filters.until, 24) : undefined,
+    newest_first: true,
     page: page || undefined,
   };
 }

@@ -3,12 +3,11 @@
 
 import {useEffect} from 'react';
 
-import {tr} from './labels';
 import {Signal, useSignal} from './signal';
 import {chime, startAlarm, silence} from './sound';
 
-/** Only this page shows it. */
-type Subject = {exam: string; patient: string};
+/** Only this page shows it. Without `patient`, the name is looked up. */
+type Subject = {exam: string; patient?: string};
 
 export type Alarm = {title: string; sound: string; subject?: Subject};
 
@@ -87,14 +86,10 @@ export function useAlarmTitles() {
   return [...new Set(byUrgency().map((alarm) => alarm.title))];
 }
 
-/** Each alarm's text with its patient, and its exam, so that none is taken for the open exam's. */
-export function useNamedAlarms(openExam?: string) {
+/** The most urgent first. */
+export function useActiveAlarms() {
   useSignal(changed);
-  const textOf = ({title, subject}: Alarm) => {
-    if (!subject) return title;
-    return tr(openExam && openExam !== subject.exam ? 'alarm_of_other' : 'alarm_of', title, subject.patient);
-  };
-  return [...new Map(byUrgency().map((alarm) => [textOf(alarm), alarm.subject?.exam]))];
+  return byUrgency();
 }
 
 export function useHasVitalAlarm() {

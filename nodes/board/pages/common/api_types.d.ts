@@ -163,12 +163,16 @@ export type AuditCriteria = {
   from?: Timestamp;
   /** Excluded. */
   until?: Timestamp;
+  /** Starts with the newest records, and replies after a second if it has found any. With `order`, records that lack the order number come on the last pages. */
+  newest_first?: boolean;
   size?: number;
   /** `next` of the previous reply, with the same criteria. */
   page?: string;
 };
 
 export type AuditPage = {
+  /** Absent unless it was asked for, and no centre runs 0.3.0 or earlier. */
+  newest_first?: boolean;
   records: Array<AuditRecord>;
   /** The value of `page` for the next page; empty on the last. */
   next: string;
@@ -261,6 +265,14 @@ export type HeartbeatReply = {
   now: Timestamp;
   locked: boolean;
   ticket?: Ticket;
+  /** The time until the login ends. Absent for a token. */
+  ends_ms?: number;
+  /** The time until an idle login locks. Absent if it never does. */
+  locks_ms?: number;
+  /** What activity resets `locks_ms` to. */
+  lock_after_ms?: number;
+  /** The person last worked in this role in another browser. */
+  is_used_elsewhere?: boolean;
   /** The exam that you hold goes to no other person before `mark + holds_ms`. */
   holds_ms?: number;
 };
@@ -484,6 +496,8 @@ export type KeyExpiry = {
   until: Timestamp;
   /** For the user. Empty until the last 14 days. */
   warning: string;
+  /** Your qualifications and privileges that end, and a duty head's roster. */
+  expiries: Array<Expiry>;
   request_warnings?: RequestWarnings;
 };
 
@@ -558,6 +572,23 @@ export type DueAlerts = {
   request_warnings?: RequestWarnings;
 };
 
+export type HospitalAlerts = {
+  exams: Array<{
+    exam: ExamNumber;
+    state: ExamState;
+    urgency: Urgency;
+    alert?: Alert;
+    result_index?: LogIndex;
+    /** As in an exam. */
+    parent?: string;
+    /** As in an exam. */
+    purpose?: string;
+    /** The number of the newest that your role has to confirm, or 0. */
+    instruction: number;
+  }>;
+  request_warnings?: RequestWarnings;
+};
+
 export type BirthDate = {
   /** As an order stores it: YYYYMMDD, a year, or the words that were typed. */
   birth_date: string;
@@ -606,6 +637,8 @@ export type ExamForm = {
   /** The request came by phone. */
   phoned?: boolean;
   instead_of_ultrasound?: boolean;
+  /** Refuse (409) instead of updating the exam that has this `id` or `order`. */
+  create_only?: boolean;
 };
 
 export type ExamAddition = {
@@ -648,6 +681,8 @@ export type ExamAddition = {
   /** The request came by phone. */
   phoned?: boolean;
   instead_of_ultrasound?: boolean;
+  /** Refuse (409) instead of updating the exam that has this `id` or `order`. */
+  create_only?: boolean;
 };
 
 export type SearchCriteria = {
@@ -802,8 +837,14 @@ export type ExamCard = {
   unacked?: Array<string>;
   /** The hospital has reported the start of the scan but not its end, so images may be missing. In JSON, this is the flag `in_progress`. */
   in_progress?: boolean;
-  /** For a regulator: `alarm` if the request is P0 or was asked as such. */
+  /** Until a regulator has set the urgency. In JSON, the flag `vital_question` or `vital_procedure`. */
+  vital_cue?: VitalCue;
+  /** For a regulator: `alarm` if the request is P0, was asked as such, or names a vital procedure. */
   alert?: Alert;
+  /** For a regulator: lower ranks are regulated first. 0 is vital, 1 possibly vital, and 2 to 4 are P1 to P3. */
+  rank?: number;
+  /** For a regulator: the default with a protocol that is not vital. */
+  proposed_urgency?: Urgency;
   /** As in an exam. */
   name?: string;
   /** As in an exam. */
@@ -827,6 +868,9 @@ export type AgeClass = "" | "adult" | "child" | "infant";
 export type Purpose = "" | "opinion" | "recourse" | "second_opinion" | "supervision" | "region" | "replacement";
 
 export type Side = "" | "left" | "right" | "both";
+
+/** Which part of an order names a vital protocol. */
+export type VitalCue = "" | "question" | "procedure";
 
 export type ReaderMode = "off" | "free" | "away" | "rest";
 
@@ -933,6 +977,9 @@ export type Assessment = {
   new_hazards?: number;
   /** Likewise, what the order no longer has. */
   lifted_hazards?: number;
+  /** From level 12 on: `vitalCue` replaces the exam's. */
+  sets_vital_cue?: boolean;
+  vital_cue?: VitalCue;
 };
 
 /** How much a change of an order matters. */
@@ -1603,7 +1650,7 @@ export type TellResult = {
   to?: string;
   /** Without patient data. At most `details`; 128 bytes below level 10. */
   text?: string;
-  /** From level 12 on: the exam's `result_index` as the caller saw it. A newer result still needs its call, and the reply is then `ok` with the reason `newer_result`. 0: the call covers every result, but a reader's call covers only their own critical marks. */
+  /** From level 12 on: the exam's `result_index` as the caller saw it. A newer result still needs its call, and the reply is then `ok` with the reason `newer_result`. 0: the call covers every result, except a further critical finding of the last minute; a reader's call covers only their own marks. */
   seen?: string;
 };
 
@@ -1627,6 +1674,13 @@ export type ReviseReport = {
 
 export type ReportKind = "" | "preliminary" | "final" | "late" | "addendum" | "correction" | "withdrawal";
 
+/** The hospital has taken note of a critical result. Earlier releases send an ExamRef, which has the layout of this struct without `seen`. */
+export type AckCritical = {
+  exam: ExamRef;
+  /** As in TellResult: a newer critical mark needs an acknowledgement of its own. */
+  seen?: string;
+};
+
 export type CloseTask = {
   exam: ExamNumber;
   task?: TaskKind;
@@ -1636,7 +1690,7 @@ export type CloseTask = {
   revision?: number;
   /** For the task `identity`, from level 12 on: the exam takes the identity that its warning names. Otherwise it keeps its patient. */
   same_patient?: boolean;
-  /** For `unread_answer`: the exam's `result_index` as it was shown. A newer answer keeps its task. 0: all. */
+  /** For `unread_answer`: the exam's `result_index` as it was shown. A newer answer keeps its task. 0: all. For `critical_result`: as in TellResult. */
   seen?: string;
 };
 
@@ -1666,7 +1720,7 @@ export type AskRead = {
   reader?: DirectoryName;
   /** The parent exam cannot be signed until this reading is done. */
   mandatory?: boolean;
-  /** Without patient data. At most `details`; 128 bytes below level 10. */
+  /** Refused with `bad_value` if it is empty or left out. Without patient data. At most `details`; 128 bytes below level 10. */
   question?: string;
 };
 
@@ -2105,6 +2159,8 @@ export type Exam = {
   shared_exam?: ExamNumber;
   /** What it waits for. A list's row has only the waits that are due or deferred. */
   waits?: Array<Wait>;
+  /** Its last activity, if that was over a week ago. It then alerts nobody. */
+  idle_since?: Timestamp;
   /** Instructions to the hospital, oldest first. A list's row has only the pending ones. */
   to_hospital?: Array<Instruction>;
   critical_result?: CriticalResult;
@@ -2118,6 +2174,8 @@ export type Exam = {
   name?: string;
   /** On English screens. */
   name_english?: string;
+  /** What a caller to the technologist must know of the scan: a name of the label group `code`. */
+  call_warning?: string;
   age_class?: AgeClass;
   sealed?: PatientPayload;
   /** The hospital's. The questions are in `notes`. */
@@ -2238,6 +2296,10 @@ export type Task = {
   alert?: Alert;
   /** With `role`. */
   may_close?: boolean;
+  /** For `phoned_before`: the exams that this one may duplicate. */
+  twins?: Array<ExamNumber>;
+  /** No number or full identity links it to those exams, so it needs no alarm. */
+  only_similar?: boolean;
 };
 
 /** One thing to say on the phone. */
@@ -2720,6 +2782,34 @@ export type RegionText = {
   critical: string;
 };
 
+/** Something that ends soon or has ended, and that nothing replaces. */
+export type Expiry = {
+  /** `token` stands for any key of a program. */
+  kind: "account" | "key" | "token" | "qualification" | "privilege" | "agreement" | "certificate" | "calendar" | "roster";
+  /** A person, program, agreement, calendar, feed, hospital or centre. */
+  subject: string;
+  /** Such as a key's id, or a privilege's modalities. */
+  detail: string;
+  /** Empty for a certificate below level 12. */
+  until: Timestamp;
+  /** Names it in an extension; empty if it cannot be extended. */
+  id: string;
+  /** Its owner; 0 if it has none. */
+  person_id: number;
+  /** The service depends on it, so it raises a ticket. */
+  alerts: boolean;
+  /** In the user's language. */
+  what?: string;
+};
+
+/** The reply to QueryKind::directory with the argument `expiries=DAYS`. */
+export type ExpiryList = {
+  now: Timestamp;
+  /** The earliest first. */
+  expiries: Array<Expiry>;
+  request_warnings?: RequestWarnings;
+};
+
 export type FeedList = {
   now: Timestamp;
   /** At most 1,000, those in trouble first. Absent if a node of an earlier release answers. */
@@ -2957,6 +3047,8 @@ export type ExamList = {
   /** Their numbers by urgency, then by state. */
   counts?: { [key: string]: { [key: string]: number } };
   exams: Array<ExamRow>;
+  /** Set if the caller sees only this hospital's exams. */
+  only_hospital?: string;
   now: Timestamp;
   /** The number of rows before paging. */
   total: number;
@@ -3026,6 +3118,8 @@ export type ExamRow = {
   shared_exam?: ExamNumber;
   /** What it waits for. A list's row has only the waits that are due or deferred. */
   waits?: Array<Wait>;
+  /** Its last activity, if that was over a week ago. It then alerts nobody. */
+  idle_since?: Timestamp;
   /** Instructions to the hospital, oldest first. A list's row has only the pending ones. */
   to_hospital?: Array<Instruction>;
   critical_result?: CriticalResult;
@@ -3047,6 +3141,8 @@ export type ExamRow = {
   name?: string;
   /** On English screens. */
   name_english?: string;
+  /** What a caller to the technologist must know of the scan: a name of the label group `code`. */
+  call_warning?: string;
 };
 
 export type Why = {
@@ -3291,6 +3387,8 @@ export type ListedProblem = {
   reason: string;
   /** Empty if unknown. */
   since: Timestamp;
+  /** When the subject ends or ended. */
+  until?: Timestamp;
   what: string;
   /** What to do next. */
   step: string;
@@ -3591,6 +3689,10 @@ export type Incidents = {
   findings?: Array<HealthFinding>;
   /** The waits that are due. A node of an earlier release omits the key. */
   waits?: Array<WaitGroup>;
+  /** A node of an earlier release omits the key. */
+  idle?: IdleExams;
+  /** The tables that are nearly full. */
+  filling?: Array<TableUse>;
   /** Only in a local room. Unsigned exams whose transfer to the shared room has not ended. */
   moved?: Array<{
     exam: ExamNumber;
@@ -3655,6 +3757,8 @@ export type HealthFinding = {
   kind: string;
   subject: string;
   centre: string;
+  /** When a certificate ends. */
+  until?: Timestamp;
 };
 
 /** The due waits of one name, urgency and stage. */
@@ -3669,6 +3773,24 @@ export type WaitGroup = {
   since: Timestamp;
   /** The oldest. */
   exam: ExamNumber;
+};
+
+/** Exams that cannot close by themselves, and to which nothing has happened for a week. */
+export type IdleExams = {
+  count: number;
+  /** Those that would page if they were not idle. */
+  urgent: number;
+  /** Exams that have been idle, or had an unsettled critical result, for longer than `keep_closed`. */
+  beyond_retention: number;
+  /** The last activity of the oldest. */
+  since: Timestamp;
+};
+
+/** A table that refuses new rows once it is full (ops/docs/bounds.md). */
+export type TableUse = {
+  table: string;
+  used: number;
+  limit: number;
 };
 
 export type KeptReports = {
@@ -3749,6 +3871,8 @@ export type Status = {
   hospitals_trying: Array<HospitalTrying>;
   /** Most dangerous first, for those who may ask for `incidents`. A local room contributes its 16 most urgent waiting exams and changes of side. */
   outstanding?: Array<Outstanding>;
+  /** What ends soon or has ended. Users who do not run the service get only their own. */
+  expiries?: Array<Expiry>;
   now: Timestamp;
   request_warnings?: RequestWarnings;
 };

@@ -1,17 +1,13 @@
-// Chooses the board that serves this page, and sends requests to it.
+// Knows which board serves this page, and sends requests to it. board_watch.ts decides when to move.
 //
 // When its board fails, the page stays loaded and resumes its login at another with its ticket. A person has
 // one session in each role, so all tabs of a browser move together.
 
 import {language, withStateLabels} from './labels';
+import {hospitalRoles} from './roles';
 import {Signal} from './signal';
 import type {Json, Me} from './types';
 
-/** Without a heartbeat for this long, the page probes its board. */
-const quietMs = 3000;
-/** The page moves once its board has failed for this long while another was ready. */
-const doubtMs = 2500;
-const probeTimeoutMs = 4000;
 const callTimeoutMs = 20_000;
 const placeKey = 'vigie.place';
 const boardsKey = 'vigie.boards';
@@ -38,7 +34,7 @@ export interface Board {
 }
 
 /** `owesLock`: the user has locked the screen, and no board knows yet. */
-const noLogin = {person: '', ticket: '', url: '', movedAt: 0, owesLock: false};
+const noLogin = {person: '', ticket: '', url: '', movedAt: 0, renewedAt: 0, owesLock: false, isStaff: true};
 let place = noLogin;
 let boards: Board[] = [{site: '', url: ''}];
 /** By board, what stands in for the cookie. */
@@ -49,6 +45,9 @@ let tabs: BroadcastChannel | undefined;
 
 export const boardChanged = new Signal();
 export const lockedHere = new Signal();
+export const loginRenewed = new Signal();
+export const isStaff = () => place.isStaff;
+export const allBoards = () => boards;
 export const homeBoard = () => boards[0];
 export const currentBoard = () => boards.find(({url}) => url === place.url) ?? homeBoard();
 export const otherBoards = () => boards.filter((board) => board !== currentBoard());
@@ -62,24 +61,34 @@ function update(changes: Partial<typeof place>) {
   if (place.ticket) sessionStorage.setItem(placeKey, JSON.stringify(place));
   else sessionStorage.removeItem(placeKey);
   if (place.owesLock && !before.owesLock) lockedHere.emit();
+  if (place.renewedAt > before.renewedAt) {
+    secrets.clear();
+    loginRenewed.emit();
+  }
   if (place.url === before.url) return;
   if (place.ticket) untilMove.abort(); // a logout still awaits its reply
   untilMove = new AbortController();
-  trustBoard();
   boardChanged.emit();
 }
 
 /** Only the page's own board names the others: its content security policy allows no more. */
-export function rememberLogin({person, site, ticket = '', boards: others = []}: Me) {
-  if (!place.url) boards = [{site, url: ''}, ...others];
+export function rememberLogin({person, site, roles, ticket = '', boards: others = []}: Me) {
+  const named = [{site, url: ''}, ...others];
+  if (!place.url && JSON.stringify(named) !== JSON.stringify(boards)) boards = named;
   if (boards.length > 1) localStorage.setItem(boardsKey, JSON.stringify(boards));
   else localStorage.removeItem(boardsKey);
   if (ticket) document.cookie = browserCookie + '; Path=/; SameSite=Lax';
-  update({person, ticket});
+  update({person, ticket, isStaff: !roles.every((role) => hospitalRoles.includes(role))});
 }
 
 export function renewTicket(ticket?: string) {
   if (ticket && place.person) update({ticket});
+}
+
+/** All tabs continue with the new login of the same person. */
+export function replaceLogin(ticket = '') {
+  update({ticket, renewedAt: Math.max(Date.now(), place.renewedAt + 1)});
+  tabs?.postMessage(place);
 }
 
 export function forgetLogin() {
@@ -101,11 +110,14 @@ interface Sending {
   method?: string;
   person?: string;
   signal?: AbortSignal;
+  /** Of another login than the page's. */
+  secret?: string;
 }
 
-async function send({url}: Board, path: string, {body, method, person, signal}: Sending): Promise<Json> {
+/** One attempt. Rejects with `Refused`. */
+export async function send({url}: Board, path: string, sending: Sending): Promise<Json> {
+  const {body, method, person, signal, secret = secrets.get(url)} = sending;
   const [target, reason] = path.split('#');
-  const secret = secrets.get(url);
   const headers = {
     'Accept-Language': language(),
     'Content-Type': 'application/json',
@@ -132,9 +144,17 @@ async function send({url}: Board, path: string, {body, method, person, signal}: 
   return json;
 }
 
-function timeout(ms: number) {
+export function timeout(ms: number) {
   const controller = new AbortController();
   setTimeout(() => controller.abort(), ms);
+  return controller.signal;
+}
+
+/** For a request that a move aborts too. */
+export function timeoutOrMove(ms: number) {
+  const controller = new AbortController();
+  setTimeout(() => controller.abort(), ms);
+  untilMove.signal.addEventListener('abort', () => controller.abort(), {signal: controller.signal});
   return controller.signal;
 }
 
@@ -155,7 +175,7 @@ const ignoreAllBut = (code: string) => (error: Refused) => {
 
 /** Resumes the login if the board does not know it. Without a signal, a move aborts the request. */
 export async function request<T>(board: Board, path: string, wanted: Sending): Promise<T> {
-  const sending = {signal: untilMove.signal, ...wanted};
+  const sending = {...wanted, signal: wanted.signal ?? untilMove.signal};
   const attempt = async () => {
     if (board.url && !secrets.has(board.url)) await resume(board);
     const {signal} = sending;
@@ -203,62 +223,14 @@ export function openSocket(path: string) {
 }
 
 /** @param isWanted asked again once the board has answered */
-export async function moveTo(board: Board, isWanted = () => true) {
+export async function moveTo(board: Board, isWanted: () => Promise<boolean>) {
   await resume(board).catch((error) => {
     // If the login has ended, the first request there opens the login page.
     if (error.code !== 'log_in' || error.body.why === 'bad_ticket') throw error;
   });
-  if (!place.ticket || !isWanted()) return;
+  if (!(await isWanted()) || !place.ticket) return;
   update({url: board.url, movedAt: Math.max(Date.now(), place.movedAt + 1)});
   tabs?.postMessage(place);
-}
-
-function probe({url}: Board): Promise<{has_node?: boolean; has_leader?: boolean; works_alone?: boolean}> {
-  return fetch(url + '/readyz', {cache: 'no-store', signal: timeout(probeTimeoutMs)})
-    .then((answer) => answer.json())
-    .catch(() => ({}));
-}
-
-/** The delays give all pages the same preference, without a wait for a silent board. */
-function firstReady(candidates: Board[]) {
-  const ready = candidates.map(async (board, rank) => {
-    const state = await probe(board);
-    if (!state.has_leader && !state.works_alone) throw new Error('not ready');
-    await pause(rank * 300 + (state.has_leader ? 0 : 1500));
-    return board;
-  });
-  return Promise.any(ready).catch(() => null);
-}
-
-let watchdog = 0;
-
-/** The board has just shown that it has a node. Not an interval: in a hidden tab, those fire once a minute. */
-export function trustBoard() {
-  clearTimeout(watchdog);
-  watchdog = window.setTimeout(doubtBoard, quietMs);
-}
-
-/** A workstation that is offline finds no other board either, and that time does not count. */
-async function doubtBoard() {
-  if (!canMove()) return trustBoard();
-  const mine = watchdog;
-  const isInDoubt = () => watchdog === mine;
-  let refusing: Board[] = [];
-  let since = Infinity;
-  while (isInDoubt()) {
-    // Staff stay at their own centre when it is cut off, because they may have to work alone.
-    probe(currentBoard()).then(
-      (state) => (place.url ? state.has_leader || state.works_alone : state.has_node) && trustBoard(),
-    );
-    await pause(900);
-    if (!isInDoubt()) return;
-    if (!canMove()) return trustBoard();
-    const board = await firstReady(otherBoards().filter((one) => !refusing.includes(one)));
-    since = board ? Math.min(since, performance.now()) : Infinity;
-    if (!board) refusing = [];
-    else if (performance.now() - since >= doubtMs)
-      await moveTo(board, isInDoubt).catch(() => refusing.push(board));
-  }
 }
 
 /** @param theirs null: a new tab asks where the others are */
@@ -266,18 +238,18 @@ function onTabMessage(theirs: typeof place | null) {
   if (!theirs) return place.ticket && (place.url || place.owesLock) && tabs?.postMessage(place);
   if (!place.ticket) return update(theirs);
   if (theirs.person !== place.person) return undefined;
+  if (theirs.renewedAt > place.renewedAt) update({ticket: theirs.ticket, renewedAt: theirs.renewedAt});
   const latest = theirs.movedAt > place.movedAt ? theirs : place;
   return update({url: latest.url, movedAt: latest.movedAt, owesLock: place.owesLock || theirs.owesLock});
 }
 
 /** Call it once, before the first request. */
-export function watchBoards() {
+export function restorePlace() {
   boards = JSON.parse(localStorage.getItem(boardsKey) ?? 'null') ?? boards;
   if (!document.cookie.includes(browserCookie)) sessionStorage.removeItem(placeKey);
   place = JSON.parse(sessionStorage.getItem(placeKey) ?? 'null') ?? place;
-  place = {...place, url: currentBoard().url};
+  place = {...noLogin, ...place, url: currentBoard().url};
   tabs = new BroadcastChannel(placeKey);
   tabs.onmessage = ({data}) => onTabMessage(data);
   tabs.postMessage(null);
-  trustBoard();
 }

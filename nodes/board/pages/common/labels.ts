@@ -24,8 +24,8 @@ export const labelTable: {[key: string]: Label} = {
     'The centre is not responding: nothing is being recorded. Reconnecting…',
   ],
   cut_off: [
-    'CENTRE COUPÉ DES AUTRES depuis {0} : l’affichage date de ce moment, rien n’est enregistré.',
-    'CENTRE CUT OFF from the others for {0}: the display is that old, and nothing is being recorded.',
+    'CENTRE HORS SERVICE depuis {0} : l’affichage date de ce moment, rien n’est enregistré.',
+    'CENTRE OUT OF SERVICE for {0}: the display is that old, and nothing is being recorded.',
   ],
   cut_off_reports: [
     'Un compte rendu signé est gardé ici, et transmis au retour du service.',
@@ -43,7 +43,16 @@ export const labelTable: {[key: string]: Label} = {
     'Un hôpital essaie d’envoyer une demande',
     'A hospital is trying to send a request',
   ],
-  desk_lost: ['Ce poste est ouvert ailleurs : {0}', 'This session is open elsewhere: {0}'],
+  desk_elsewhere: [
+    'Ce poste est ouvert ailleurs : cet écran ne sonne plus.',
+    'This session is open elsewhere: this screen no longer rings.',
+  ],
+  desk_lost: ['Cet écran n’a plus de session : {0}', 'This screen has no session: {0}'],
+  command_unconfirmed: ['Votre envoi n’est pas encore confirmé', 'What you sent is not confirmed yet'],
+  command_repeated: [
+    'Envoi sans réponse pour l’instant : il est répété automatiquement. Si c’est urgent, téléphonez.',
+    'No answer yet to what you sent: it is repeated automatically. If it is urgent, phone.',
+  ],
   take_back: ['Reprendre ici', 'Continue here'],
   unreachable: ['Le tableau ne répond pas. Réessayez.', 'The board is not responding. Try again.'],
 
@@ -57,7 +66,6 @@ export const labelTable: {[key: string]: Label} = {
   ],
   notifications_default: ['Activer les notifications', 'Enable notifications'],
   notifications_denied: ['notifications bloquées', 'notifications blocked'],
-  logged_out: ['Session terminée : reconnectez-vous', 'Session ended: log in again'],
 
   // Drafts.
   saved: ['enregistré {0}', 'saved {0}'],

@@ -6,6 +6,8 @@ export interface Notice {
   key: string;
   text: string;
   tone: 'info' | 'good' | 'warn' | 'bad';
+  /** Rings until the notice is read. */
+  alarm?: {title: string; patient: string};
   /** The exam that a click opens. */
   exam?: string;
   /** Runs on a click, instead of going to the exam's page. */

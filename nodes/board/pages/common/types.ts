@@ -38,4 +38,5 @@ export interface LinkState {
   local: LocalMode | null; // null: no centre awaits a confirmation, works alone or returns
   heldUntil: number; // what is in hand is nobody else's until then, by performance.now(); 0: not
   lost: string; // why the page lost its session; empty: it has not
+  isElsewhere: boolean; // the person has gone on to another screen
 }

@@ -2,13 +2,14 @@
 
 import {useEffect, useId, useRef, useState, type ComponentProps, type FormEvent, type ReactNode} from 'react';
 
-import {useHasVitalAlarm, useNamedAlarms} from '../common/alarms';
+import {useHasVitalAlarm} from '../common/alarms';
 import {submitKey, useKeys} from '../common/keys';
 import {tr, trCount} from '../common/labels';
 import type {Refused} from '../common/link';
 import {useIsVisible} from '../common/visibility';
 import {classes} from '../worklist/text';
 import {Icon, type IconName} from './icons';
+import {NamedAlarms} from './named';
 
 interface ButtonProps {
   label: string;
@@ -78,7 +79,6 @@ export function Dialog(props: {
 }) {
   const box = useRef<HTMLDialogElement | null>(null);
   const title = useId();
-  const alarms = useNamedAlarms(props.exam);
   const isVital = useHasVitalAlarm();
   useKeys([], true);
   const isVisible = useIsVisible();
@@ -113,11 +113,7 @@ export function Dialog(props: {
         props.onClose();
       }}>
       <p className="dialog-alarm" data-vital={isVital} role="status">
-        {alarms.map(([text, exam], index) => (
-          <span key={text} data-exam={exam}>
-            {(index > 0 ? ' · ' : '') + text}
-          </span>
-        ))}
+        <NamedAlarms openExam={props.exam} />
       </p>
       <h2 id={title}>{props.title}</h2>
       <div className="dialog-body">{props.children}</div>
@@ -247,7 +243,7 @@ export function useAction(): [
       return true;
     } catch (error) {
       const refused = error as Refused;
-      const text = refused.code === 'unreachable' ? tr('unreachable') : refused.message || refused.code;
+      const text = refused.message || (refused.code === 'unreachable' ? tr('unreachable') : refused.code);
       setState({isBusy: false, text});
       return false;
     }

@@ -1,14 +1,16 @@
-// Notices: what needs attention outside the user's present work. They are silent and never take the focus.
+// Notices: what needs attention outside the user's present work. They never take the focus.
 
 import {useEffect, useId, useState} from 'react';
 
 import {examHref, navigate} from '../common/address';
+import {useAlarm} from '../common/alarms';
 import {addTexts, tr, trCount} from '../common/labels';
 import {NoticeList, type Notice} from '../common/notice_list';
 import {Signal, useSignal} from '../common/signal';
 import {Button, Dialog} from './controls';
 import {Icon} from './icons';
 import {Empty} from './layout';
+import {Named} from './named';
 
 addTexts({
   notices: ['Notifications', 'Notices'],
@@ -21,6 +23,8 @@ addTexts({
   notices_dismiss_all: ['Tout marquer comme lu', 'Mark all as read'],
 });
 
+/** Each row loads its patient's name. */
+const rowsStep = 20;
 const list = new NoticeList();
 const changed = new Signal();
 const timers = new Map<string, number>();
@@ -66,6 +70,7 @@ function useUnread() {
 
 function NoticeRow({notice, onOpened}: {notice: Notice; onOpened?: () => void}) {
   const {exam, onOpen} = notice;
+  const text = <Named text={notice.text} exam={exam} />;
   const dismiss = () => dismissNotice(notice);
   const open = () => {
     dismiss();
@@ -77,10 +82,10 @@ function NoticeRow({notice, onOpened}: {notice: Notice; onOpened?: () => void}) 
     <li className={'notice-row tone-' + notice.tone} data-notice={notice.key}>
       {exam || onOpen ? (
         <button type="button" className="notice-text" onClick={open}>
-          {notice.text}
+          {text}
         </button>
       ) : (
-        <span className="notice-text">{notice.text}</span>
+        <span className="notice-text">{text}</span>
       )}
       <Button label={tr('notices_dismiss')} icon="close" kind="quiet" isIconOnly onClick={dismiss} />
     </li>
@@ -89,6 +94,7 @@ function NoticeRow({notice, onOpened}: {notice: Notice; onOpened?: () => void}) 
 
 function AllNotices({onClose, onOpened}: {onClose: () => void; onOpened?: (notice: Notice) => void}) {
   const unread = useUnread();
+  const [count, setCount] = useState(rowsStep);
   const dismissAll = (
     <Button label={tr('notices_dismiss_all')} onClick={() => unread.forEach(dismissNotice)} />
   );
@@ -100,7 +106,7 @@ function AllNotices({onClose, onOpened}: {onClose: () => void; onOpened?: (notic
       actions={unread.length > 0 && dismissAll}>
       {unread.length === 0 && <Empty icon="bell" title={tr('notices_none')} />}
       <ul className="notices">
-        {unread.map((notice) => (
+        {unread.slice(0, count).map((notice) => (
           <NoticeRow
             key={notice.key}
             notice={notice}
@@ -111,6 +117,9 @@ function AllNotices({onClose, onOpened}: {onClose: () => void; onOpened?: (notic
           />
         ))}
       </ul>
+      {unread.length > count && (
+        <Button label={tr('show_more')} kind="quiet" icon="down" onClick={() => setCount(count + rowsStep)} />
+      )}
     </Dialog>
   );
 }
@@ -142,6 +151,8 @@ export function Notices({count = 3}: {count?: number}) {
 export function NoticeButton({home}: {home: string}) {
   const unread = useUnread();
   const [isOpen, setIsOpen] = useState(false);
+  const {alarm, key} = unread.find((one) => one.alarm) ?? {};
+  useAlarm(alarm?.title ?? '', 'p1', key, {exam: '', patient: alarm?.patient});
   const label = unread.length > 0 ? trCount('notices_unread', unread.length) : tr('notices');
   return (
     <>

@@ -6,6 +6,7 @@ import type {ShiftRow} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
 import {durationText, dayAndTime} from '../common/time';
 import {Button} from '../design/controls';
+import {Named} from '../design/named';
 import {Icon} from '../design/icons';
 import {Panel} from '../design/layout';
 import {messageName} from '../exam/brief';
@@ -197,6 +198,9 @@ function IncidentCard({view, group, incident}: ViewProps & {group: string; incid
       facts={
         <>
           <span>{facts}</span>
+          {exams.slice(0, examsShown).map((exam) => (
+            <Named key={exam} text={exam} />
+          ))}
           <Phone number={centreOf(view, site)?.phone || hospitalOf(view, establishment)?.phone} />
         </>
       }

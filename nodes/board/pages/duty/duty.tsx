@@ -135,18 +135,21 @@ function VitalBar({view, decisions}: ViewProps & {decisions: Decision[]}) {
   const late = lateExams(view, 'p0').length;
   const headline = headlineOf(decisions);
   const lateText = view.isLive && joined(headline && tr(headline), late > 0 && tr('duty_vital_late', late));
-  const isGood = view.isLive && !offeredText && unregulated === 0 && !lateText;
+  const unregulatedText =
+    unregulated > 0 && tr('duty_unregulated', (view.room.isCut ? '≥ ' : '') + unregulated);
+  const warning = lateText || (view.isLive && unregulatedText);
+  const title = isVital ? tr('duty_vital_waits', waiting) : warning || calmText;
+  const isGood = view.isLive && !offeredText && !warning;
   return (
     <div
       className={`duty-vital row ${isVital ? 'is-vital' : isGood ? 'tone-good' : 'tone-warn'}`}
       data-region="vital">
       <b role={isVital ? 'alert' : 'status'}>
-        <Icon name={isGood && !isVital ? 'check' : 'alert'} />{' '}
-        {isVital ? tr('duty_vital_waits', waiting) : lateText || calmText}
+        <Icon name={isGood && !isVital ? 'check' : 'alert'} /> {title}
       </b>
       {isVital && oldestMs !== null && <b className="number">{durationText(oldestMs)}</b>}
-      {(isVital || lateText) && offeredText && <span>{offeredText}</span>}
-      {unregulated > 0 && <b>{tr('duty_unregulated', (view.room.isCut ? '≥ ' : '') + unregulated)}</b>}
+      {offeredText !== title && offeredText && <span>{offeredText}</span>}
+      {unregulatedText !== title && unregulatedText && <b>{unregulatedText}</b>}
       {others > 0 && <span>{tr('duty_vital_others', others)}</span>}
       {decisions.length > 0 && (
         <span className="page-actions">

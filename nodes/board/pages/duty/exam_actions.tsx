@@ -130,9 +130,11 @@ export function openTaskClosing(view: DutyView, row: Row, {task}: Task) {
     confirm,
     run: async ({reason}) => {
       const shown = {revision: row.revision, seen: row.result_index};
-      const {why} = await now.send('close_task', {exam: row.exam, task, reason, ...shown});
+      const {why, isRecovered} = await now.send('close_task', {exam: row.exam, task, reason, ...shown});
+      if (why === 'newer_result') throw new Error(tr('form_newer_result'));
       // A room below level 11 only closes the task.
-      if (task === 'new_report' && why !== 'reading_continues') throw new Error(tr('duty_not_restarted'));
+      const isRestarted = isRecovered || why === 'reading_continues'; // a recovered answer has no reason
+      if (task === 'new_report' && !isRestarted) throw new Error(tr('duty_not_restarted'));
     },
     done: () => tr('duty_done', row.exam, task in closings ? confirm : tr('task_' + task)),
   }));

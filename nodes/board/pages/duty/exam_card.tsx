@@ -58,6 +58,7 @@ export function ExamCard({view, decision}: CardProps) {
       urgency={group === 'duty_kind_p0' ? undefined : row.urgency}
       title={joined(
         tr((first.name === 'undelivered' && undeliveredTitles[row.state]) || group),
+        row.flags.includes('vital_procedure') && tr('flag_vital_procedure'),
         isVitalAsked && tr('flag_urgency_lowered'),
       )}
       facts={

@@ -27,12 +27,16 @@ addTexts({
   ],
   duty_take: ['Prendre la garde', 'Take the duty'],
   duty_take_how: [
-    'Les décisions de la fédération sont à vous, et {0} n’en a plus. Voici tout ce qui est ouvert :',
+    'Les décisions de la fédération sont à vous, et {0} n’en a plus. Voici les examens ouverts :',
     'You take over the federation’s decisions from {0}. These exams are open:',
   ],
   duty_take_free: [
-    'Les décisions de la fédération sont à vous. Voici tout ce qui est ouvert :',
+    'Les décisions de la fédération sont à vous. Voici les examens ouverts :',
     'You take over the federation’s decisions. These exams are open:',
+  ],
+  duty_take_also: [
+    'Après signature, les résultats critiques et les comptes rendus non remis ne sont pas listés ici : surveillez « Décisions à prendre ».',
+    'Critical results and undelivered reports of signed exams are not listed here: watch “Decisions to make”.',
   ],
   duty_take_seen: ['J’ai vu, je prends la garde', 'I have seen the list: take the duty'],
   duty_deputy: ['Nommer un adjoint', 'Name a deputy'],
@@ -153,6 +157,7 @@ function openTaking(view: DutyView) {
       <>
         <p>{tr(now.duty.head ? 'duty_take_how' : 'duty_take_free', now.duty.head)}</p>
         <OpenExams view={now} />
+        <p className="warn">{tr('duty_take_also')}</p>
       </>
     ),
     confirm: tr('duty_take_seen'),

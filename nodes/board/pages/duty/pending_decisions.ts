@@ -10,7 +10,7 @@ import type {
 } from '../common/api_types';
 import {urgencies} from '../common/states';
 import type {Alert, Row} from '../common/types';
-import {isFinished} from '../exam/lists';
+import {isFinished, waitingUrgency} from '../exam/lists';
 import {causesOf, isDue, waitKey, waitOf, type Cause} from '../waits/causes';
 import {hasTask, mayTakeDuty, unlistedOutstanding, waitingSince, type Situation} from './situation';
 
@@ -52,6 +52,7 @@ export type ExamDecision = Extract<Decision, {row: Row}>;
 /** A decision of this rank or lower is never folded away. */
 const vitalRank = 1;
 const pressingRank = 3;
+const idleRank = 99;
 const shownPerGroup = 3;
 
 /** They are listed before the delays. */
@@ -123,7 +124,7 @@ function ofExams(situation: Situation): Ranked[] {
       {
         id: row.exam,
         kind: 'exam',
-        rank,
+        rank: row.idle_since ? idleRank : rank,
         since: wait ? Date.parse(wait.since) : waitingSince(row),
         row,
         causes,
@@ -278,7 +279,7 @@ export function fold(all: Decision[], unfolded: string[]) {
   const shown: Decision[] = [];
   const folded = new Map<string, number>();
   for (const one of all) {
-    const isBacklog = one.kind === 'exam' && one.row.urgency !== 'p0' && !one.causes[0].task;
+    const isBacklog = one.kind === 'exam' && waitingUrgency(one.row) !== 'p0' && !one.causes[0].task;
     if ((one.rank <= vitalRank && !isBacklog) || one.place < shownPerGroup || unfolded.includes(one.group))
       shown.push(one);
     else folded.set(one.group, (folded.get(one.group) ?? 0) + 1);
@@ -286,10 +287,13 @@ export function fold(all: Decision[], unfolded: string[]) {
   return {shown, folded};
 }
 
-/** The title of the most urgent decision on a critical result or a late P0, if there is one. */
+/** The title of the most urgent decision on an alarm, a critical result or a late P0, if there is one. */
 export function headlineOf(all: Decision[]) {
   const graveCauses = ({row, causes}: ExamDecision) =>
-    causes.filter(({name, wait}) => name === 'critical_result' || (row.urgency === 'p0' && isDue(wait)));
+    causes.filter(
+      ({name, wait, alert}) =>
+        alert === 'alarm' || name === 'critical_result' || (waitingUrgency(row) === 'p0' && isDue(wait)),
+    );
   return all.flatMap((one) => (one.kind === 'exam' ? graveCauses(one) : [])).find(Boolean)?.title;
 }
 
@@ -316,6 +320,6 @@ export function alarmOf(all: Decision[]) {
   const vital = all.filter((one) => one.kind === 'exam' && one.causes.some(({alert}) => alert === 'alarm'));
   const first = vital[0] ?? all.find(isReminded);
   if (!first) return null;
-  const subject = first.kind === 'exam' ? {exam: first.id, patient: first.id} : undefined;
+  const subject = first.kind === 'exam' ? {exam: first.id} : undefined;
   return {id: `${first.id} ${vital.length}`, group: first.group, isVital: vital.length > 0, subject};
 }

@@ -103,6 +103,7 @@ function columnsOf({now, exams}: DutyView): Column<Row>[] {
       cell: (row) => (
         <>
           {examName(row)} <Side exam={row} />{' '}
+          {row.flags.includes('vital_procedure') && <Badge tone="bad">{tr('flag_vital_procedure')}</Badge>}
           {isUndecided(row) && row.flags.includes('urgency_lowered') && (
             <Badge tone="bad">{tr('flag_urgency_lowered')}</Badge>
           )}

@@ -15,7 +15,7 @@ export interface DutyView extends Situation {
   open: (render: Render<DutyView> | null) => void;
   /** Confirms to the user what they have just done. */
   confirm: (text: string) => void;
-  send: (command: string, fields: object) => Promise<{why?: string}>;
+  send: (command: string, fields: object) => Promise<{why?: string; isRecovered?: boolean}>;
 }
 
 export interface ViewProps {

@@ -16,14 +16,20 @@ addTexts({
 
 const typingPauseMs = 200;
 const unknownBirth: BirthDate = {birth_date: ''};
+/** The last reading, so that sending a form needs no query first. It holds for the day. */
+const last: {key: string; birth: BirthDate | null} = {key: '', birth: null};
 
 /** Resolves to null if the board refuses the date. */
 export async function readBirthDate(text = '') {
   if (!text.trim()) return unknownBirth;
-  return call<BirthDate>('birth-date', {text}).catch((error: Refused) => {
+  const key = `${new Date().toDateString()} ${text}`;
+  if (last.key === key) return last.birth;
+  const birth = await call<BirthDate>('birth-date', {text}).catch((error: Refused) => {
     if (error.code !== 'bad_value') throw error;
     return null;
   });
+  Object.assign(last, {key, birth});
+  return birth;
 }
 
 function hintOf(birth: BirthDate | null) {

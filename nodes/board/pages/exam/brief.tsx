@@ -8,6 +8,7 @@ import {patientAge, patientName} from '../common/patient';
 import {useDirectory, useExam} from '../common/queries';
 import {dayAndTime} from '../common/time';
 import type {Card, Exam, Note, Report, Row} from '../common/types';
+import {Named} from '../design/named';
 import {pendingInstructions} from '../waits/causes';
 import {CriticalLine} from '../waits/critical_line';
 import {CallScript, InstructionCall} from '../waits/instructions';
@@ -24,6 +25,7 @@ addTexts({
   brief_phoned: ['Déjà dit au téléphone', 'Already given by phone'],
   brief_scan: ['Examen déjà fait : {0}', 'Already scanned: {0}'],
   brief_countersigned: ['rédigé par {0}, contresigné par {1}', 'written by {0}, countersigned by {1}'],
+  brief_twin: ['À comparer avec', 'Compare with'],
   brief_quote: ['« {0} »', '“{0}”'],
 });
 
@@ -171,6 +173,20 @@ export function Deliveries({rows}: {rows: Exam['deliveries']}) {
   );
 }
 
+/** The exams that these may duplicate. */
+export function Twins({rows}: {rows: Row[]}) {
+  const twins = new Set(rows.flatMap((row) => row.tasks.flatMap((task) => task.twins ?? [])));
+  return (
+    <>
+      {[...twins].map((exam) => (
+        <div key={exam}>
+          {tr('brief_twin')} <Named text={exam} />
+        </div>
+      ))}
+    </>
+  );
+}
+
 /** Why a task was opened: the hospital's reason, what it changed, or why a report was withdrawn. */
 const reasons: Record<string, ComponentType<{exam: Exam}>> = {
   urgency_asked: ({exam}) => {
@@ -188,7 +204,7 @@ const reasons: Record<string, ComponentType<{exam: Exam}>> = {
   ai_result: Findings,
   unread_answer: UnreadAnswers,
   ack_change: ChangedValues,
-  phoned_before: () => null,
+  phoned_before: ({exam}) => <Twins rows={[exam]} />,
   review_local: ExamNotes,
   local_conflict: ExamNotes,
   refused_message: ExamNotes,

@@ -36,11 +36,20 @@ addTexts({
 
 const finished: ExamState[] = ['VALIDATED', 'DELIVERED', 'CLOSED', 'REFUSED', 'CANCELLED'];
 
-export const isFinished = (row: Row) => finished.includes(row.state);
+export const isFinished = (row: Pick<Row, 'state'>) => finished.includes(row.state);
 
 /** Most urgent first, then by arrival. */
 export function byUrgency(a: Row, b: Row) {
-  return a.urgency.localeCompare(b.urgency) || (a.received_at || '').localeCompare(b.received_at || '');
+  return (
+    Number(!!a.idle_since) - Number(!!b.idle_since) ||
+    waitingUrgency(a).localeCompare(waitingUrgency(b)) ||
+    (a.received_at || '').localeCompare(b.received_at || '')
+  );
+}
+
+/** A request for a vital procedure ranks as a P0 until it has its protocol. */
+export function waitingUrgency({urgency, state, flags}: Row) {
+  return state !== 'HELD' && flags?.includes('vital_procedure') ? 'p0' : urgency;
 }
 
 function countRows(rows: Row[]): Counts {

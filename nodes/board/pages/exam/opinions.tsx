@@ -71,7 +71,12 @@ const hasAnswerFor = ({exam, link}: OpinionsProps) =>
 export function NewAnswers({exam, link, onDone}: OpinionsProps & {onDone: () => void}) {
   const [state, run] = useAction();
   if (!hasAnswerFor({exam, link})) return null;
-  const fields = {exam: exam.exam, task: 'unread_answer', reason: tr('opinion_read'), seen: exam.result_index};
+  const fields = {
+    exam: exam.exam,
+    task: 'unread_answer',
+    reason: tr('opinion_read'),
+    seen: exam.result_index,
+  };
   const mayClose = offers(exam, 'close_task') && exam.tasks.some(({task}) => task === fields.task);
   const close = () => run(() => command('close_task', link.role, fields).then(onDone));
   return (

@@ -13,6 +13,7 @@ import {examName, worded} from './wording';
 
 addTexts({
   banner_number: ['IPP {0}', 'Patient no. {0}'],
+  banner_requested: ['Demandé : {0}', 'Requested: {0}'],
   banner_no_number: ['sans IPP', 'no patient number'],
   banner_allergy_none: ['Aucune allergie signalée', 'No allergy reported'],
   banner_allergy_unclear: ['Allergies : voir la demande', 'Allergies: see the request'],
@@ -58,7 +59,8 @@ export function PatientBanner({exam, children}: {exam: Card | Exam; children?: R
           <Urgency value={exam.urgency} />
           <b className="number">{exam.exam}</b>
           {exam.parent && <b className="purpose">{tr('purpose_' + exam.purpose)}</b>}
-          <span>{examName(exam)}</span>
+          {/* The protocol may differ from the request, for example by its injection. */}
+          <span>{exam.protocol ? tr('banner_requested', examName(exam)) : examName(exam)}</span>
           {withheld && <span className="warn">{tr('exam_side_withheld')}</span>}
           <span className="soft">{placeName(exam.establishment)}</span>
         </div>

@@ -48,3 +48,15 @@ export function clinicalFieldsOf(exam: Exam): Form {
   if (form.creatinine) form.creatinine_unit = '';
   return {...form, side: exam.side ?? ''};
 }
+
+/**
+ * The body of `POST requests` that cannot change an exam. A form may stay open after it was sent, and two
+ * unnamed patients look alike. So only the very same content is the same request.
+ */
+export function asNewRequest(request: {id: string}) {
+  return {...request, id: JSON.stringify(request), create_only: true};
+}
+
+export function hasSameFields(one: Record<string, string>, other: Record<string, string>) {
+  return Object.keys({...one, ...other}).every((key) => one[key] === other[key]);
+}

@@ -36,6 +36,10 @@ addTexts({
     '{0} EST COUPÉ DES AUTRES CENTRES : les chiffres datent de la coupure, et l’état des autres centres est inconnu.',
     '{0} IS CUT OFF from the other centres: the figures date from then, and the state of the others is unknown.',
   ],
+  federation_out_of_service: [
+    '{0} EST HORS SERVICE ({1}) : les chiffres ne sont plus à jour, et l’état des autres centres est inconnu.',
+    '{0} IS OUT OF SERVICE ({1}): the figures are outdated, and the state of the others is unknown.',
+  ],
   federation_alone: [
     '{0} FONCTIONNE EN AUTONOMIE depuis {1} (examens dans sa salle locale : {2}). Les autres chiffres datent de la coupure.',
     '{0} HAS BEEN WORKING ALONE since {1} (exams in its local room: {2}). The other figures date from the cut.',

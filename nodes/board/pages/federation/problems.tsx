@@ -22,7 +22,10 @@ function Card({row, dutyHead, note}: {row: ListedProblem; dutyHead: string; note
         <Badge tone={tones[row.severity]}>{tr('problems_' + row.severity)}</Badge>{' '}
         {row.urgency?.toUpperCase()} <small>{note}</small>
       </p>
-      <h3>{row.what}</h3>
+      <h3>
+        {row.what}
+        {row.until && ` (${dayAndTime(row.until)})`}
+      </h3>
       <p>{row.step.split('`').map((part, i) => (i % 2 ? <code key={i}>{part}</code> : part))}</p>
       <p>{tr('problems_call_' + row.role, dutyHead && ` (${dutyHead})`)}</p>
       {row.phone && (

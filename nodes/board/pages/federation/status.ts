@@ -28,6 +28,8 @@ export function centreName(state: FederationState, site: string) {
 }
 
 const silenceCodes = ['unreachable', 'timeout', 'no_leader', 'busy'];
+/** The network is not their cause. */
+const ownProblems = ['halted', 'disk_stalled', 'quarantined', 'not_founded'];
 
 export function warningOf({state, ageMs, refusal}: Feed): Warning | null {
   const outdated = (text: string) => ({text, isOutdated: true});
@@ -38,6 +40,9 @@ export function warningOf({state, ageMs, refusal}: Feed): Warning | null {
     return outdated(state ? tr('federation_stale', clock(state.at)) : tr('federation_no_reply'));
   if (!state) return null;
   const server = centreName(state, state.served_by);
+  const problem = state.centres.find((centre) => centre.site === state.served_by)?.service_problem ?? '';
+  if (!state.in_service && ownProblems.includes(problem))
+    return outdated(tr('federation_out_of_service', server.toUpperCase(), tr('federation_state_' + problem)));
   const local = state.local_room;
   if (local?.state === 'open' && !state.in_service)
     return outdated(tr('federation_alone', server.toUpperCase(), clock(local.since ?? ''), local.exams ?? 0));

@@ -6,6 +6,7 @@ import {useAlarm} from '../common/alarms';
 import {tr} from '../common/labels';
 import {Button} from '../design/controls';
 import {Icon} from '../design/icons';
+import {Pinned} from '../design/pinned';
 
 export interface Alarm {
   key: string;
@@ -39,7 +40,7 @@ export function AlarmBar({alerting, silence}: ReturnType<typeof useAlarmSound>) 
     (title) => `${title} (${titles.filter((one) => one === title).length})`,
   );
   return (
-    <div className="hospital-top" role="alert">
+    <Pinned role="alert">
       {first && (
         <div className={first.isVital ? 'hospital-ring vital' : 'hospital-ring'} data-region="alarm">
           <Icon name="bell" />
@@ -50,6 +51,6 @@ export function AlarmBar({alerting, silence}: ReturnType<typeof useAlarmSound>) 
           <Button label={tr('hospital_heard')} hint="s" isSmall onClick={silence} />
         </div>
       )}
-    </div>
+    </Pinned>
   );
 }

@@ -15,7 +15,9 @@ import {Button, Trouble, useAction} from '../design/controls';
 import {reportsInForce, ReportTexts} from '../exam/brief';
 import {asStored} from '../local/reports';
 import {StoredMessages} from '../local/stored_changes';
+import {CriticalLine} from '../waits/critical_line';
 import {CardHeader} from './columns';
+import {acknowledgeCritical} from './critical';
 import type {HospitalExam} from './exam_state';
 import {cutNeed, reportKey, textKey, type IsSeen, type Need} from './needs';
 import {concernsHospital} from './use_exams';
@@ -138,13 +140,12 @@ interface CutCardProps {
 }
 
 /** It stays, folded once it is read, until the hospital's own list has the report. */
-export function CutCard({link, result: {board, exam, kind, isStored, isNoted}, onSeen}: CutCardProps) {
+export function CutCard({link, result: {board, exam, key, kind, isStored, isNoted}, onSeen}: CutCardProps) {
   const [state, run] = useAction();
   const isCritical = kind === 'critical';
   const confirm = async () => {
-    if (!isStored && exam.flags.includes('critical'))
-      await callAt(board, `commands/ack_critical?role=${link.role}`, {exam: exam.exam});
-    onSeen(reportKey(exam), ...exam.reports.map((one) => textKey(exam, one)));
+    if (!isStored && exam.flags.includes('critical')) await acknowledgeCritical(link, exam, board);
+    onSeen(key, reportKey(exam), ...exam.reports.map((one) => textKey(exam, one)));
   };
   const tone = isCritical || kind === 'withdrawn' ? 'bad' : 'warn';
   return (
@@ -158,6 +159,7 @@ export function CutCard({link, result: {board, exam, kind, isStored, isNoted}, o
         <summary>
           {tr(isCurrent(board) ? 'hospital_cut_here' : 'hospital_cut_from', placeName(board.site))}
         </summary>
+        {!isStored && <CriticalLine exam={exam} isNamed={false} hasPhone={false} />}
         <StoredMessages exam={exam} />
         {isStored && <p className="warn">{tr('local_stored_how')}</p>}
         <div className="hospital-report">

@@ -75,13 +75,21 @@ export function missing(form: Form, isBirthRefused = false): string[] {
     .map((one) => tr('hospital_missing_' + one));
 }
 
-/** The body of `POST requests`. With the same `id` and the same patient, it updates the same request. */
-export function requestOf(form: Form, birth: BirthDate, id: string) {
+/** A typed procedure replaces the choice's wording, unless that says more than a modality and a region. */
+function procedureOf({kind, procedure = ''}: Form) {
+  const [wording] = wordings(kind);
+  if (!procedure.trim()) return wording;
+  const namesPathway = kind === 'CT_stroke' || kind === 'CT_whole_body';
+  return namesPathway && !procedure.includes(wording) ? `${wording}, ${procedure}` : procedure;
+}
+
+/** The body of `POST requests`. */
+export function requestOf(form: Form, birth: BirthDate) {
   const [modality, ...region] = form.kind.split('_');
   const isStroke = form.kind === 'CT_stroke';
   return {
     ...clinicalFields(form),
-    id: [id, form.name, form.given, form.birth, form.number].join('|'),
+    id: form.id,
     patient: {
       name: form.name.trim(),
       given: form.given,
@@ -91,7 +99,7 @@ export function requestOf(form: Form, birth: BirthDate, id: string) {
     },
     modality,
     region: isStroke ? 'head' : region.join('_'),
-    procedure: form.procedure || wordings(form.kind)[0],
+    procedure: procedureOf(form),
     urgency: form.urgency,
     instead_of_ultrasound: !!form.instead && wantsUltrasound(form, birth),
     pregnancy: mayBePregnant(form, birth) ? form.pregnancy || '' : '',
@@ -109,7 +117,7 @@ export function additionOf(form: Form, birth: BirthDate, typed: Form) {
   ];
   const keys = Object.keys(typed).flatMap((key) => groups.find((one) => one.includes(key)) ?? key);
   if (keys.includes('kind')) keys.push('side');
-  const entries = Object.entries(requestOf(form, birth, ''));
+  const entries = Object.entries(requestOf(form, birth));
   return Object.fromEntries(entries.filter(([key, value]) => key !== 'id' && keys.includes(key) && value));
 }
 

@@ -45,9 +45,11 @@ import {
   type HospitalExam,
 } from './exam_state';
 import {instructionAlarms, InstructionCards} from './instructions';
+import {LockedNews} from './locked_news';
 import {NeedCards, SecondQuestion} from './need_cards';
 import {needsOf, reportKey, type IsSeen, type Need} from './needs';
-import {RequestForm, useRequestDraft} from './request';
+import {RequestForm} from './request';
+import {useParkedRequests, useRequestDraft} from './request_drafts';
 import {useSeen} from './seen';
 import {Technologist} from './technologist';
 import {useExams, useSelectedExam} from './use_exams';
@@ -169,11 +171,12 @@ function NewReports({exams, onOpen, onAllSeen}: TableProps & {onAllSeen: () => v
 
 const filterFromCount = 8;
 
-function Reports({exams, isSeen, onOpen}: TableProps & {isSeen: IsSeen}) {
+/** @param props listed: the new reports, which have their own table. Only a search repeats them. */
+function Reports({exams, listed, isSeen, onOpen}: TableProps & {listed: HospitalExam[]; isSeen: IsSeen}) {
   const [filter, setFilter] = useState('');
   const signed = exams.filter(isSigned).sort((a, b) => signedAt(b).localeCompare(signedAt(a)));
   const shown = signed.filter((exam) =>
-    folded(`${nameOf(exam)} ${exam.exam}`).includes(folded(filter.trim())),
+    filter ? folded(`${nameOf(exam)} ${exam.exam}`).includes(folded(filter.trim())) : !listed.includes(exam),
   );
   const title = tr('reports');
   const columns = reportColumns((exam) => !!reportKey(exam) && !isSeen(reportKey(exam)));
@@ -242,10 +245,11 @@ function Requester({me, link}: ScreenProps) {
   const [addedTo, setAddedTo] = useSelectedExam(exams);
   const hasForm = isRequesting || !!addedTo;
   const draft = useRequestDraft();
+  const parked = useParkedRequests();
   const phone = useOnCallPhone(me.site);
   const [pageOpenedAt] = useState(link.now());
   const needs = needsOf(exams, isSeen, me.name);
-  const newReports = needs.filter((need) => need.kind === 'report');
+  const newReports = needs.filter((need) => need.kind === 'report').map((need) => need.exam);
   const cutResults = useCutResults(link, exams, needs, isSeen);
   const alarms = useAlarmSound([
     ...cutResults.filter((one) => !one.isNoted).map(cutAlarmOf),
@@ -281,13 +285,10 @@ function Requester({me, link}: ScreenProps) {
     open(null);
     setAddedTo(exam);
   };
-  const onSent = (text: string) => {
-    confirm(text);
-    closeForm();
-  };
   return (
     <>
       <AlarmBar {...alarms} />
+      <LockedNews link={link} exams={exams} />
       <div className="toolbar">
         <h2>{placeName(me.establishment)}</h2>
         {!hasForm && (
@@ -299,6 +300,22 @@ function Requester({me, link}: ScreenProps) {
         <Notices count={1} />
         <OnCallPhone phone={phone} />
       </div>
+      {parked.forms.length > 0 && (
+        <div className="toolbar" data-region="parked">
+          {parked.forms.map((form) => (
+            <Button
+              key={form.id}
+              label={tr('hospital_parked', form.name || tr('unknown'))}
+              isSmall
+              onClick={() => {
+                parked.resume(form);
+                setAddedTo(null);
+                openForm();
+              }}
+            />
+          ))}
+        </div>
+      )}
       {hasForm && (
         <RequestForm
           key={addedTo && draftExam}
@@ -306,7 +323,7 @@ function Requester({me, link}: ScreenProps) {
           hospital={me.establishment}
           exams={exams}
           addedTo={addedTo}
-          onSent={onSent}
+          onSent={confirm}
           onClose={closeForm}
         />
       )}
@@ -325,12 +342,12 @@ function Requester({me, link}: ScreenProps) {
       {list.isLoaded ? (
         <div className="stack hospital-list">
           <NewReports
-            exams={newReports.map((need) => need.exam)}
+            exams={newReports}
             onOpen={open}
-            onAllSeen={() => markSeen(...newReports.map((need) => need.key))}
+            onAllSeen={() => markSeen(...newReports.map(reportKey))}
           />
           <InProgress link={link} exams={exams} list={list} phone={phone} onOpen={open} />
-          <Reports exams={exams} isSeen={isSeen} onOpen={open} />
+          <Reports exams={exams} listed={newReports} isSeen={isSeen} onOpen={open} />
         </div>
       ) : (
         <PendingList link={link} />

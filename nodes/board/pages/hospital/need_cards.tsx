@@ -17,6 +17,7 @@ import {HospitalDelay} from '../waits/lines';
 import {WithPhones} from '../worklist/columns';
 import {joined} from '../worklist/text';
 import {CardHeader} from './columns';
+import {acknowledgeCritical} from './critical';
 import {hasDetails, isHandedOver, lastReport, since, supersededReport, type HospitalExam} from './exam_state';
 import {reportKey, type Need, type NeedKind} from './needs';
 
@@ -55,8 +56,7 @@ function WholeReport({exam}: {exam: HospitalExam}) {
 
 function Critical({link, need: {exam}, onSeen, children}: BodyProps) {
   const [state, run] = useAction();
-  const acknowledge = () =>
-    run(() => command('ack_critical', link.role, {exam: exam.exam}).then(() => onSeen(reportKey(exam))));
+  const acknowledge = () => run(() => acknowledgeCritical(link, exam).then(() => onSeen(reportKey(exam))));
   return (
     <>
       <CriticalLine exam={exam} isNamed={false} hasPhone={false} />
@@ -233,12 +233,15 @@ interface NeedCardsProps extends Omit<NeedProps, 'need'> {
   onOpen: (exam: HospitalExam) => void;
 }
 
+/** A critical card outlasts a new finding, so that it can say that the acknowledgement did not cover it. */
+const cardKey = ({exam, kind, key}: Need) => exam.exam + (kind === 'critical' ? kind : key);
+
 export function NeedCards({needs, children, ...props}: NeedCardsProps) {
   return (
     <div className="attention-list hospital-needs">
       {children}
       {useKeptWhileTyping(needs).map((need) => (
-        <NeedCard key={need.exam.exam + need.key} need={need} {...props} />
+        <NeedCard key={cardKey(need)} need={need} {...props} />
       ))}
     </div>
   );

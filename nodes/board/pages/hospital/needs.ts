@@ -59,18 +59,24 @@ export function textKey(exam: HospitalExam, report?: Report) {
 const changeCount = (exam?: HospitalExam) =>
   exam?.timeline?.filter((one) => one.event === 'ProcedureChanged').length ?? 0;
 
+/** The newest unsettled finding that is in no report. */
+const unreportedMark = (exam: HospitalExam) =>
+  exam.critical_result?.marks?.filter((one) => one.text && !one.settled).pop();
+
 /** What `found` has that the hospital's own list lacks because of a cut; null if nothing. */
 export function cutNeed(found: Exam, exams: HospitalExam[], isSeen: IsSeen): (Need & {exam: Exam}) | null {
   const known = new Set(exams.flatMap((exam) => exam.reports?.map((one) => textKey(exam, one)) ?? []));
   const texts = reportsOf(found).filter((one) => !known.has(textKey(found, one)));
   const [newest] = texts;
-  if (!newest || newest !== lastReport(found)) return null;
-  const key = textKey(found, newest);
-  const isCritical = found.flags.includes('critical') || texts.some((one) => one.critical);
-  const plain = newest.kind === 'correction' ? 'replaced' : 'report';
-  const kind = isWithdrawn(found) ? 'withdrawn' : isCritical ? 'critical' : plain;
-  // The order may have changed on this side of the cut.
   const own = exams.find((one) => one.exam === (found.shared_exam || found.exam));
+  const mark = unreportedMark(found);
+  const isNewMark = mark && !own?.critical_result?.marks?.some(({at}) => at === mark.at);
+  if (!isNewMark && (!newest || newest !== lastReport(found))) return null;
+  const key = textKey(found, newest) + (isNewMark ? ' ' + mark.at : '');
+  const isCritical = found.flags.includes('critical') || texts.some((one) => one.critical);
+  const plain = newest?.kind === 'correction' ? 'replaced' : 'report';
+  const kind = isWithdrawn(found) && !isNewMark ? 'withdrawn' : isCritical ? 'critical' : plain;
+  // The order may have changed on this side of the cut.
   const isOutdated = changeCount(own) > changeCount(found);
   const reports = found.reports.map((one) => (isOutdated ? {...one, misses_change: true} : one));
   return {kind, key, isNoted: isSeen(key), exam: {...found, reports}};
@@ -115,7 +121,7 @@ export function needsOf(exams: HospitalExam[], isSeen: IsSeen, user: string): Ne
     if (!exam.timeline) return null;
     const report = lastReport(exam)?.report;
     // A finding that is in no report rings again, whatever has been noted of the report.
-    const mark = exam.critical_result?.marks?.filter((one) => one.text && !one.settled).pop();
+    const mark = unreportedMark(exam);
     if (mark && exam.flags.includes('critical')) return need(exam, 'critical', `${report} ${mark.at}`);
     if (isWithdrawn(exam)) {
       const withdrawn = need(exam, 'withdrawn', report);

@@ -4,18 +4,17 @@ import {useEffect, useRef, useState, type ComponentProps, type ReactNode} from '
 
 import type {BirthDate, CommandReply, Rules} from '../common/api_types';
 import {tr, labelTable} from '../common/labels';
-import {call, randomId} from '../common/link';
-import {isMarked, mark} from '../common/marks';
+import {call} from '../common/link';
 import {useDirectory} from '../common/queries';
 import {onWindow} from '../common/signal';
 import {urgencies} from '../common/states';
 import {clock, durationText} from '../common/time';
-import {Button, Check, Field, submitting, Trouble, useAction} from '../design/controls';
+import {Button, Check, Field, submitting, Trouble} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
-import {useDraft} from '../drafts/drafts';
 import {readBirthDate, useBirthDate} from '../exam/birth_date';
 import {Urgency} from '../exam/context';
-import {sideOptions, unitOf, unitOptions} from '../exam/request_fields';
+import {asNewRequest, sideOptions, unitOf, unitOptions} from '../exam/request_fields';
+import {useSending} from '../exam/request_sending';
 import {WithPhones} from '../worklist/columns';
 import {nameOf, procedureName, type HospitalExam} from './exam_state';
 import {
@@ -31,6 +30,7 @@ import {
   wantsUltrasound,
   type Form,
 } from './form';
+import {useForm} from './request_drafts';
 
 interface PartProps {
   form: Form;
@@ -154,7 +154,8 @@ function HowSoon(props: PartProps) {
       <span>{targetText(one, rules)}</span>
     </>,
   ]);
-  return <Choice {...props} name="urgency" label={tr('field_urgency')} className="tall" options={texts} />;
+  const label = tr('hospital_urgency_optional');
+  return <Choice {...props} name="urgency" label={label} className="tall" options={texts} />;
 }
 
 function Safety(props: PartProps) {
@@ -208,26 +209,6 @@ function useEscape(onClose: () => void) {
   );
 }
 
-/** The new request that this person has begun. */
-export function useRequestDraft() {
-  return useDraft('', 'request', {} as Form);
-}
-
-/** The form's values: what was typed, over those of the request that is completed or the defaults. */
-function useForm(known: Form | undefined, exam = '') {
-  const draft = useDraft(exam, 'request', {} as Form);
-  const lastPhone = useDraft('', 'callback_phone', '');
-  const blanks = Object.fromEntries(addedFields.map((key) => [key, '']));
-  const form: Form = {urgency: 'p2', phone: lastPhone.value, ...known, ...blanks, ...draft.value};
-  const set = (key: string) => (value: string) =>
-    draft.set((before) => ({id: randomId(), ...before, [key]: value}));
-  const finish = () => {
-    if (!known && form.phone !== lastPhone.value) lastPhone.set(form.phone);
-    draft.clear();
-  };
-  return {draft, form, set, finish};
-}
-
 interface RequestFormProps {
   hospital: string;
   exams: HospitalExam[];
@@ -242,9 +223,11 @@ export function RequestForm({hospital, exams, addedTo, draftExam, onSent, onClos
   const known = addedTo ? formOf(addedTo) : undefined;
   // The hospital's own system names the patient and the procedure of its orders.
   const isIdentified = !!addedTo && !['board', 'phone'].includes(addedTo.order_authority ?? '');
-  const {draft, form, set, finish} = useForm(known, draftExam);
+  const {draft, form, edit, finish, park} = useForm(known, draftExam);
   const {birth, hint, isRefused} = useBirthDate(form.birth);
-  const [state, run] = useAction();
+  const {run, isAwaited, failure, isOpen} = useSending(form.id ?? form.exam);
+  // A disabled field would lose the focus, and typed letters would run the screen's shortcuts.
+  const set = (key: string) => (value: string) => isAwaited || edit(key, value);
   const [isTried, setIsTried] = useState(false);
   const [isResumed, setIsResumed] = useState(!known && !!draft.value.id);
   const box = useRef<HTMLFormElement>(null);
@@ -254,23 +237,18 @@ export function RequestForm({hospital, exams, addedTo, draftExam, onSent, onClos
     // The reading on the screen may lag behind the last keystroke.
     const read = known && !draft.value.birth ? birth : await readBirthDate(form.birth);
     if (!read) throw new Error(tr('hospital_missing', tr('hospital_missing_birth')));
-    // Another tab may have sent this form, and two unnamed patients look alike.
-    const id = isMarked('sent  ' + form.id) ? (draft.source.content?.report ?? randomId()) : form.id;
     const answer = await (known
       ? call<CommandReply>('requests/' + known.exam, additionOf(form, read, draft.value))
-      : call<CommandReply>('requests', requestOf(form, read, id)));
-    if (!known) mark(['sent ' + form.id]);
-    finish();
+      : call<CommandReply>('requests', asNewRequest(requestOf(form, read))));
     const more = /^[a-z_]*$/.test(answer.text || '') ? '' : answer.text; // a code is for programs
-    onSent(
-      tr(
-        form.exam ? 'hospital_sent_more' : 'hospital_sent',
-        form.name,
-        [answer.exam, more].filter(Boolean).join(', '),
-      ),
-    );
+    const notes = [answer.exam, more, !known && answer.duplicate && tr('hospital_sent_before')];
+    onSent(tr(known ? 'hospital_sent_more' : 'hospital_sent', form.name, notes.filter(Boolean).join(', ')));
+    if (isOpen()) onClose();
+    finish();
   };
   const clear = () => {
+    if (isAwaited) park();
+    setIsTried(false);
     setIsResumed(false);
     draft.clear();
   };
@@ -280,7 +258,7 @@ export function RequestForm({hospital, exams, addedTo, draftExam, onSent, onClos
   const submit = submitting(() => {
     setIsTried(true);
     if (lacks.length > 0) box.current?.querySelector<HTMLElement>(':is(input, textarea):invalid')?.focus();
-    else run(send);
+    else run(form.name, send);
   });
   const title = form.exam ? tr('hospital_complete', form.exam) : tr('hospital_new');
   const part = {form, known, birth, set};
@@ -317,13 +295,19 @@ export function RequestForm({hospital, exams, addedTo, draftExam, onSent, onClos
         </div>
       </div>
       <div className="actions hospital-send">
-        <Button label={tr('hospital_send')} kind="main" disabled={state.isBusy} />
+        <Button label={tr('hospital_send')} kind="main" disabled={isAwaited} />
         <button type="button" className="button" onClick={onClose}>
           {tr('hospital_later')}
           <kbd aria-hidden>ESC</kbd>
         </button>
-        <Button label={tr('hospital_clear')} kind="quiet" onClick={clear} />
-        <Trouble text={isTried && lacks.length ? tr('hospital_missing', lacks.join(', ')) : state.text} />
+        <Button
+          label={tr(isAwaited && !known ? 'hospital_next_patient' : 'hospital_clear')}
+          kind="quiet"
+          disabled={isAwaited && !!known}
+          onClick={clear}
+        />
+        {isAwaited && <p className="warn">{tr('request_awaited')}</p>}
+        <Trouble text={isTried && lacks.length ? tr('hospital_missing', lacks.join(', ')) : failure} />
         <DraftStatus draft={draft} />
       </div>
     </form>

@@ -41,6 +41,7 @@ import {CardHeader, ExamTable, OnCallPhone, useOnCallPhone} from './columns';
 import {CurrentExam} from './current_exam';
 import {hasDetails, isHandedOver, nameOf, type HospitalExam} from './exam_state';
 import {confirmInstructions, instructionAlarms, InstructionCards, PendingItems} from './instructions';
+import {LockedNews} from './locked_news';
 import {NeedCards} from './need_cards';
 import {questionNeed} from './needs';
 import {useSeen} from './seen';
@@ -181,6 +182,7 @@ export function Technologist({me, link}: ScreenProps) {
   return (
     <>
       <AlarmBar {...alarms} />
+      <LockedNews link={link} exams={exams} />
       <div className="toolbar">
         <h2>{placeName(me.establishment)}</h2>
         <Notices count={1} />

@@ -20,7 +20,7 @@ const statesToAct: ExamState[] = ['NEEDS_INFO', 'PROTOCOLLED', 'ACQUIRING', 'VAL
  * Opinions between readers are not the hospital's business. A second reading is; so is a
  * replacement, until its text has become the next version of the withdrawn report.
  */
-export function concernsHospital(row: Row) {
+export function concernsHospital(row: Pick<Row, 'state'> & {parent?: string; purpose?: string}) {
   return (
     !row.parent || row.purpose === 'second_opinion' || (row.purpose === 'replacement' && !isFinished(row))
   );
@@ -87,7 +87,7 @@ export function useExams(link: Link, hospital: string): [HospitalExam[], ExamLis
     outdated.forEach((row) => loader.loadUnlessRecent(row.exam));
   }, [rows]);
   useMessages(link, (message) => {
-    if (message.op === 'view') Object.keys(details).forEach((number) => loader.load(number));
+    if (message.op === 'view') rows.forEach((row) => loader.load(row.exam));
     if (message.op !== 'events') return;
     for (const {exam, state: after} of message.events) {
       const isBacklog = list.isCut && after === 'REQUESTED'; // loaded when its row changes

@@ -60,8 +60,8 @@ addTexts({
 
   // The confirmation.
   local_awaiting: [
-    '{0}, coupé des autres centres, peut fonctionner en autonomie, sur confirmation.',
-    '{0} is cut off and can work alone, once a person confirms it.',
+    '{0}, privé de la salle commune, peut fonctionner en autonomie, sur confirmation.',
+    '{0} cannot use the shared room and can work alone, once a person confirms it.',
   ],
   local_confirmers: ['La confirmation revient à {0}.', '{0} can confirm.'],
   local_no_confirmer: [

@@ -3,6 +3,7 @@
 import type {ExamState} from '../common/api_types';
 import {tr} from '../common/labels';
 import type {Row} from '../common/types';
+import {byUrgency, waitingUrgency} from '../exam/lists';
 import './labels';
 
 const taken: ExamState[] = [
@@ -22,9 +23,7 @@ export function withSharedRows(local: Row[], shared: Row[]) {
   const listed = new Set(local.map((row) => row.exam));
   const isStoredLocally = (row: Row) =>
     !known.has(row.exam) || (row.flags.includes('critical') && !listed.has(row.exam));
-  return [...local, ...shared.filter(isStoredLocally)].sort(
-    (a, b) => a.urgency.localeCompare(b.urgency) || a.received_at.localeCompare(b.received_at),
-  );
+  return [...local, ...shared.filter(isStoredLocally)].sort(byUrgency);
 }
 
 /**
@@ -37,13 +36,13 @@ export function urgentWaiting(shared: Row[], local: Row[]) {
   return [
     ...shared.filter((row) => !copied.has(row.exam) && !listed.has(row.exam)),
     ...local.filter((row) => row.flags.includes('moved')),
-  ].filter((row) => row.urgency <= 'p1' && !taken.includes(row.state));
+  ].filter((row) => waitingUrgency(row) <= 'p1' && !taken.includes(row.state));
 }
 
 /** "1 P0, 2 P1 sans lecteur"; empty for none. */
 export function urgentText(rows: Row[]) {
   const counts = ['p0', 'p1'].flatMap((urgency) => {
-    const {length} = rows.filter((row) => row.urgency === urgency);
+    const {length} = rows.filter((row) => waitingUrgency(row) === urgency);
     return length > 0 ? [`${length} ${urgency.toUpperCase()}`] : [];
   });
   return counts.length > 0 ? tr('local_shared_urgent', counts.join(', ')) : '';

@@ -43,6 +43,6 @@ export function UnreadNotices({link}: {link: Link}) {
   useEffect(() => {
     setAlerted((before) => (rows.some(({exam}) => before.startsWith(exam + ' ')) ? before : ''));
   }, [reply]);
-  useAlarm(alerted && tr('thread_alarm'), 'once', alerted);
+  useAlarm(alerted && tr('thread_alarm'), 'once', alerted, {exam: alerted.split(' ')[0]});
   return null;
 }

@@ -49,7 +49,7 @@ export function useCallPause(link: Link, reader: ReaderState | null) {
     return () => clearTimeout(timer);
   }, [calling]);
   const isPaused = !!calling && reader?.mode === 'away';
-  useAlarm(isPaused && isLong ? tr('reader_mode_calling') : '', 'once');
+  useAlarm(isPaused && isLong ? tr('reader_mode_calling') : '', 'once', calling, {exam: calling});
   const signCritical: CriticalSigning = async (exam, sign) => {
     // An exam that was set aside returns without an offer, and a pause would give it to another reader.
     if (reader?.mode !== 'free' || reader.set_aside || !isLive(link)) return sign();

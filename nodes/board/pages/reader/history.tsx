@@ -7,7 +7,7 @@ import type {SearchRow} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {patientAge, patientName} from '../common/patient';
-import {useMessages} from '../common/queries';
+import {useLinkState, useMessages, usePolling} from '../common/queries';
 import {durationText, dayAndTime} from '../common/time';
 import type {Me} from '../common/types';
 import {Button} from '../design/controls';
@@ -83,10 +83,14 @@ function columns(onShow: Show): Column<SearchRow>[] {
 }
 
 export function History({me, link, onShow}: {me: Me; link: Link; onShow: Show}) {
-  const {results, hasFailed, again} = useSearch({reader: me.person, status: 'finished', size: fetchedMax});
+  // The reports of a local room reach the search when its exams return, without an event for their author.
+  const {local} = useLinkState(link);
+  const criteria = {reader: me.person, status: 'finished', size: fetchedMax} as const;
+  const {results, hasFailed, again} = useSearch(criteria, local?.state);
+  usePolling(() => local && link.state.majority && again());
   useMessages(link, (message) => {
     const hasSigned = message.op === 'events' && message.events.some((one) => one.kind === 'ReportValidated');
-    if (hasSigned || (message.op === 'view' && hasFailed)) again();
+    if (hasSigned || (message.op === 'view' && (results || hasFailed))) again();
   });
   const [shownCount, setShownCount] = useState(rowsStep);
   const timeOf = (row: SearchRow) => row.signed_at || row.received_at;

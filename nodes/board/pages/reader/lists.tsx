@@ -13,6 +13,7 @@ import {clock, durationText, dayAndTime} from '../common/time';
 import type {Row} from '../common/types';
 import {Button, Dialog, Trouble, useAction} from '../design/controls';
 import {Panel} from '../design/layout';
+import {Named} from '../design/named';
 import {versionsOf, type Content} from '../drafts/draft_versions';
 import {beingSigned, discardDraft, draftsStored} from '../drafts/drafts';
 import {hasTask} from '../duty/situation';
@@ -150,7 +151,7 @@ function ExamButton({row, onShow}: {row: Row; onShow: Show}) {
   ];
   return (
     <button type="button" className="button" data-exam={row.exam} onClick={() => onShow(row.exam)}>
-      {label.filter(Boolean).join(' · ')} <UnreadBadge row={row} />
+      <Named text={label.filter(Boolean).join(' · ')} /> <UnreadBadge row={row} />
       {row.flags.includes('unacked_change') && (
         <span className="warn">{' ' + tr('flag_unacked_change')}</span>
       )}

@@ -54,9 +54,10 @@ const lungsCt: Part[] = [
 const bones: Part = ['Os', 'pas de fracture ni de lésion osseuse suspecte.'];
 const peritoneum: Part = ['Péritoine', "pas d'épanchement, de collection ni de pneumopéritoine."];
 const lungBases: Part = ['Bases pulmonaires', "pas de condensation ni d'épanchement pleural."];
-const spineLevel: Part = ['Segment exploré', 'rachis [segment].'];
+export const segmentLabel = 'Segment exploré';
+const spineLevel: Part = [segmentLabel, 'rachis [segment].'];
 const alignment: Part = ['Alignement', 'courbures conservées, pas de listhésis.'];
-const limbSegment: Part = ['Segment exploré', '[segment et côté].'];
+const limbSegment: Part = [segmentLabel, '[segment et côté].'];
 
 export const normalReports: NormalReport[] = [
   {

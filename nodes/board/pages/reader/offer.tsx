@@ -8,6 +8,7 @@ import {tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useExam, useTicks} from '../common/queries';
 import {Button, Dialog, Trouble, useAction} from '../design/controls';
+import {Named} from '../design/named';
 import {ExamFacts, ExamHead, Flags} from '../exam/facts';
 import {AckChange, Question} from '../exam/history';
 import {PatientBanner} from '../exam/patient_banner';
@@ -29,7 +30,7 @@ export function Offer({link, offer, isCompact, onAccept}: OfferProps) {
   const [details] = useExam(link, offer.exam);
   const exam = details || offer.card;
   const {urgency} = exam;
-  useAlarm(`${tr('offered')} ${urgency.toUpperCase()}`, urgency, offer.exam);
+  useAlarm(`${tr('offered')} ${urgency.toUpperCase()}`, urgency, offer.exam, offer);
   const base = {exam: offer.exam, epoch: offer.epoch};
   const accept = () => {
     onAccept();
@@ -102,12 +103,12 @@ interface AsideRequestProps {
 /** The duty head has a P0 for a reader who is busy. */
 export function AsideRequest({link, held, urgent, onDone}: AsideRequestProps) {
   const [state, run] = useAction();
-  useAlarm(tr('reader_aside_alarm'), 'p0', urgent);
+  useAlarm(tr('reader_aside_alarm'), 'p0', urgent, {exam: urgent});
   const suspend = () =>
     run(() => command('suspend', link.role, {exam: held.exam, epoch: held.epoch}).then(onDone));
   return (
-    <div className="banner sticky" role="alert">
-      {tr('aside_asked', urgent)}{' '}
+    <div className="banner" role="alert">
+      <Named text={tr('aside_asked', urgent)} />{' '}
       <Button label={tr('action_suspend')} onClick={suspend} disabled={state.isBusy} />
       <Button label={tr('close')} onClick={onDone} />
       <Trouble text={state.text} />

@@ -15,7 +15,9 @@ import type {Epoch, Event} from '../common/types';
 import {useIsVisible} from '../common/visibility';
 import {Button, Dialog} from '../design/controls';
 import {useDialogStack} from '../design/dialog_stack';
+import {Named} from '../design/named';
 import {announce, Notices, withdraw} from '../design/notices';
+import {Pinned} from '../design/pinned';
 import {useExamList} from '../exam/lists';
 import {useViewerClosing} from '../exam/viewer_windows';
 import {useConfirmation} from '../worklist/confirmation';
@@ -32,15 +34,16 @@ import {SubmittedList} from './submitted';
 const confirmationMs = 60_000;
 
 /** An alarm for something that needs no answer: the next key or click ends it. */
-function useAlarmUntilTouched(): (title: string, sound: string) => void {
-  const [alarm, setAlarm] = useState({title: '', sound: ''});
-  useAlarm(alarm.title, alarm.sound);
+function useAlarmUntilTouched(): (title: string, sound: string, exam: string) => void {
+  const [alarm, setAlarm] = useState({title: '', sound: '', exam: ''});
+  useAlarm(alarm.title, alarm.sound, alarm.exam, alarm);
   useEffect(() => {
     if (!alarm.title) return undefined;
-    return onWindow(['keydown', 'click'], () => setAlarm({title: '', sound: ''}));
+    return onWindow(['keydown', 'click'], () => setAlarm({title: '', sound: '', exam: ''}));
   }, [alarm]);
   // A single chime does not replace an alarm that repeats.
-  return (title, sound) => setAlarm((before) => (before.title && sound === 'once' ? before : {title, sound}));
+  return (title, sound, exam) =>
+    setAlarm((before) => (before.title && sound === 'once' ? before : {title, sound, exam}));
 }
 
 export function Reader({me, link}: ScreenProps) {
@@ -49,7 +52,7 @@ export function Reader({me, link}: ScreenProps) {
   const [outcome, confirm] = useConfirmation(confirmationMs);
   const confirmation = (
     <p className="last-action" role="status">
-      {outcome}
+      {outcome && <Named text={outcome} />}
     </p>
   );
   const raise = useAlarmUntilTouched();
@@ -67,7 +70,7 @@ export function Reader({me, link}: ScreenProps) {
   };
 
   const {reader, assignment, offDuty, hide} = useReaderState(link, ({exam, urgency}) => {
-    if (exam !== wanted) raise(`${tr('reader_assigned')} ${urgency.toUpperCase()}`, urgency);
+    if (exam !== wanted) raise(`${tr('reader_assigned')} ${urgency.toUpperCase()}`, urgency, exam);
   });
   const news = useExamList(link, 'mine');
   usePolling(news.reload);
@@ -85,7 +88,7 @@ export function Reader({me, link}: ScreenProps) {
     if (notice) announce({...notice, onOpen: () => exam !== openExam.current && show(exam)});
     else if (/^Read(Offered|Accepted)/.test(event.kind)) withdraw('announcement ' + exam);
     const sound = soundOf(event, openExam.current);
-    if (sound) raise(tr(event.kind === 'UrgencySet' ? 'event_UrgencySet' : 'reader_news_alarm'), sound);
+    if (sound) raise(tr(event.kind === 'UrgencySet' ? 'event_UrgencySet' : 'reader_news_alarm'), sound, exam);
     if (endedByReader.has(event.kind)) finish(event);
     if (['ImagesWanted', 'CriticalRaised'].includes(event.kind)) setToCall((all) => [...all, exam]);
     if (event.kind === 'SetAsideAsked') setUrgent(event.exam ?? '');
@@ -137,15 +140,17 @@ export function Reader({me, link}: ScreenProps) {
   );
   return (
     <div className={opened ? 'reader at-work' : 'reader'}>
-      {held && urgent && (
-        <AsideRequest link={link} held={held} urgent={urgent} onDone={() => setUrgent('')} />
-      )}
-      {held && opened && !isAssigned && (
-        <div className="banner sticky" role="alert">
-          {tr('reader_assigned')}{' '}
-          <Button label={tr('reader_open', held.exam)} onClick={() => setWanted(held.exam)} />
-        </div>
-      )}
+      <Pinned>
+        {held && urgent && (
+          <AsideRequest link={link} held={held} urgent={urgent} onDone={() => setUrgent('')} />
+        )}
+        {held && opened && !isAssigned && (
+          <div className="banner" role="alert">
+            <Named text={tr('reader_assigned')} exam={held.exam} />{' '}
+            <Button label={tr('reader_open', held.exam)} onClick={() => setWanted(held.exam)} />
+          </div>
+        )}
+      </Pinned>
       {opened && (
         <Reading
           key={opened.exam}

@@ -66,8 +66,8 @@ export function Reading(props: ReadingProps) {
   const [seenIndex, setSeenIndex] = useState(0);
   const change = details && imageChange(details.timeline, seenIndex);
   const markSeen = () => change && setSeenIndex(change.index);
-  useAlarm(needsAck(details) ? tr('reader_change_alarm') : '', 'once', opened.exam);
-  useAlarm(change ? tr('reader_images_alarm') : '', 'once', opened.exam);
+  useAlarm(needsAck(details) ? tr('reader_change_alarm') : '', 'once', opened.exam, opened);
+  useAlarm(change ? tr('reader_images_alarm') : '', 'once', opened.exam, opened);
   const known = details ?? opened.card;
   const exam = known ?? unknownCard(opened.exam);
   const [parent, parentAgain] = useExam(link, exam.parent ?? '');

@@ -27,10 +27,12 @@ import {warnUnsent} from '../exam/unsent_notices';
 import {usePhonePrompt} from '../local/reports';
 import type {CriticalSigning} from './calls';
 import {CountersignNotice, useCountersigning} from './countersign';
+import {LeftoversDialog} from './leftovers';
 import {normalReportFor, regionParts, type NormalReport} from './normal_reports';
 import type {PhraseStore} from './phrases';
 import {ReportField} from './report_field';
 import {isBlank, normalText, skeleton, templatesIn, withoutEmptyParts} from './report_text';
+import {leftoversOf} from './stock_sentences';
 
 addTexts({
   report: ['Compte rendu', 'Report'],
@@ -182,21 +184,33 @@ export function Editor(props: EditorProps) {
   const written = typed ?? earlier?.text;
   const text = written ?? start;
   const [asked, setAsked] = useState<Snapshot | null>(null);
+  /** The kind of report whose read-back waits for a decision on its leftovers. */
+  const [pendingKind, setPendingKind] = useState('');
+  const [reviewed, setReviewed] = useState('');
+  const templates = props.phrases.all.templates.map((one) => one.text);
+  const isNew = text !== reviewed && text !== earlier?.text;
+  const leftovers = normal && isNew ? leftoversOf(text, normal, templates) : null;
 
   const obstacle = needsAck(details) ? 'ack_first' : isBlank(text) ? 'blank' : '';
   const isReady =
     !obstacle && !countersigning.isOutdated && !!written?.trim() && !excessBytes(text, reportBytes);
   // Keys that are typed before the text under review arrives would start an answer.
   const isLoading = !draft.isLoaded || (exam.purpose === 'supervision' && !details && typed === undefined);
-  const review = (kind: string) => {
-    if (!isReady || isLoading) return;
-    if (typed === undefined) setText(text);
+  const readBack = (kind: string, chosen: string) => {
+    if (typed !== chosen) setText(chosen);
+    setPendingKind('');
+    setReviewed(chosen);
     const countersigns = kind === 'countersign' ? countersigning.index : undefined;
     setAsked({
-      ...snapshotOf(draft, kind, withoutEmptyParts(text)),
+      ...snapshotOf(draft, kind, withoutEmptyParts(chosen)),
       countersigns,
       critical: earlier?.critical,
     });
+  };
+  const review = (kind: string) => {
+    if (!isReady || isLoading) return;
+    if (leftovers) setPendingKind(kind);
+    else readBack(kind, text);
   };
   const signLabel = tr(countersigning.isOn ? 'counter_sign' : 'sign');
   useKeys([submitKey, 's'].map((key) => ({key, label: signLabel, run: () => review(signedKind)})));
@@ -260,6 +274,15 @@ export function Editor(props: EditorProps) {
           <Button label={tr('preliminary')} disabled={!isReady} onClick={() => review('preliminary')} />
         )}
       </div>
+      {pendingKind && leftovers && (
+        <LeftoversDialog
+          exam={exam}
+          sentences={leftovers.sentences}
+          onReplace={() => readBack(pendingKind, leftovers.text)}
+          onKeep={() => readBack(pendingKind, text)}
+          onClose={() => setPendingKind('')}
+        />
+      )}
       {asked && (
         <ReadBack
           exam={exam}
@@ -269,10 +292,7 @@ export function Editor(props: EditorProps) {
           revision={asked.revision}
           draft={asked.draft}
           critical={asked.critical}
-          templates={templatesIn(asked.text, [
-            ...(normal ? [normalText(normal)] : []),
-            ...props.phrases.all.templates.map((one) => one.text),
-          ])}
+          templates={templatesIn(asked.text, [...(normal ? [normalText(normal)] : []), ...templates])}
           hasOtherVersion={asked.hasOtherVersion}
           hasImageChange={props.hasImageChange}
           onSend={send}

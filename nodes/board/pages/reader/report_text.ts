@@ -2,7 +2,7 @@
 // places where Tab stops. No function here removes text that the reader has typed.
 
 import type {Phrase} from '../common/api_types';
-import {normalReports, regionParts, type NormalReport} from './normal_reports';
+import {normalReports, regionParts, segmentLabel, type NormalReport} from './normal_reports';
 
 export interface Span {
   start: number;
@@ -16,7 +16,7 @@ export interface Edit extends Span {
 
 const headings = ['INDICATION', 'TECHNIQUE', 'RÉSULTATS', 'CONCLUSION'];
 const headingPattern = new RegExp(`^(?:${headings.join('|')}) :`);
-const headingAt = (text: string, heading: string) => text.search(new RegExp(`^${heading} :`, 'm'));
+export const headingAt = (text: string, heading: string) => text.search(new RegExp(`^${heading} :`, 'm'));
 const knownLabels = new Set([
   ...normalReports.flatMap((one) => one.parts.map(([label]) => label)),
   ...Object.values(regionParts).flat(),
@@ -82,19 +82,22 @@ export function firstBlank(text: string) {
   return at < 0 ? text.length : (text + '\n').indexOf('\n', at + heading.length);
 }
 
+export const nothingElse = "pas d'autre anomalie.";
+
 /**
  * A blank report gets the whole normal text. Once the reader has written something, only the empty
- * parts are filled, and the conclusion is left to the reader.
+ * parts are filled, with words that deny no finding, and the conclusion is left to the reader.
  * @returns null if there is nothing to fill
  */
 export function normalEdit(text: string, normal: NormalReport): Edit | null {
   if (!text.trim()) return {start: 0, end: text.length, text: normalText(normal)};
   if (isBlank(text)) return {start: headingAt(text, 'RÉSULTATS'), end: text.length, text: normalText(normal)};
-  const sentences = new Map(normal.parts);
-  const parts = emptyParts(text).filter((one) => sentences.has(one.label));
+  const parts = emptyParts(text);
+  // The examined segment is no finding, and only the reader can name it.
+  const fill = (label: string) => (label === segmentLabel && new Map(normal.parts).get(label)) || nothingElse;
   if (parts.length === 0) return null;
   const filled = parts.map(
-    ({label, end}, i) => `- ${label} : ${sentences.get(label)}${text.slice(end, parts[i + 1]?.start ?? end)}`,
+    ({label, end}, i) => `- ${label} : ${fill(label)}${text.slice(end, parts[i + 1]?.start ?? end)}`,
   );
   return {start: parts[0].start, end: parts[parts.length - 1].end, text: filled.join('')};
 }

@@ -17,12 +17,13 @@ import type {ExamMessage, Exchange, Protocol} from '../common/api_types';
 import type {Shortcut} from '../common/keys';
 import {tr} from '../common/labels';
 import {call, command, type Link} from '../common/link';
+import type {Unconfirmed} from '../common/outcome';
 import {useDirectory, useExam, useLinkState} from '../common/queries';
 import {dayAndTime} from '../common/time';
 import type {Card, Exam} from '../common/types';
 import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
-import {ExamLine, UnapprovedScan} from '../exam/brief';
+import {ExamLine, Twins, UnapprovedScan} from '../exam/brief';
 import {Checklist, checklistOf, checksFor} from '../exam/checklist';
 import {ExamFacts, Flags} from '../exam/facts';
 import {AckChange} from '../exam/history';
@@ -37,7 +38,7 @@ import {ProtocolChoice, protocolKeys, UrgencyChoice} from './choices';
 import {useDecision} from './decision';
 import {urgencyKeys, useScreenKeys} from './keys';
 import {RecentExams} from './recent_exams';
-import {isVital, withCurrentFlags, type Item} from './requests';
+import {withCurrentFlags, type Item} from './requests';
 
 const instructionsBytes = 1024;
 const renewalMs = 60000;
@@ -106,8 +107,6 @@ function Exchanges({exchanges}: {exchanges: Exchange[]}) {
 interface ClaimedProps {
   link: Link;
   item: Item;
-  /** The urgency that the caller of a phone request was promised. */
-  promised: string;
   /** Why the request can no longer be decided here. */
   lost: string;
   screenKeys: Shortcut[];
@@ -123,7 +122,7 @@ export function Claimed(props: ClaimedProps) {
   const [details, reload] = useExam(link, exam);
   const directory = useDirectory();
   const [state, run] = useAction();
-  const {draft, choose, hasUnseen, isChanged, isPartial} = useDecision(item, details, props.promised);
+  const {draft, choose, hasUnseen, isChanged, isPartial} = useDecision(item, details);
   const {protocol: code, urgency: wanted, instructions = '', corrections} = draft.value;
   const setCode = (protocol: string) => choose({protocol});
   const setWanted = (urgency: string) => choose({urgency});
@@ -141,7 +140,7 @@ export function Claimed(props: ClaimedProps) {
   const isPhysician = link.role === 'regulator';
   const {suggested, others} = arrangeProtocols(directory?.protocols ?? [], card);
   const protocol = directory?.protocols.find((one) => one.code === code) ?? suggested.find(Boolean);
-  const urgency = protocol?.vital ? 'p0' : wanted || item.urgency;
+  const urgency = protocol?.vital ? 'p0' : wanted || card.proposed_urgency || item.urgency;
   const exchanges = details
     ? (details.exchanges ?? [])
     : (card.answers ?? []).map((answer) => ({at: '', question: '', answer}));
@@ -151,12 +150,25 @@ export function Claimed(props: ClaimedProps) {
   const isUnchecked = !details && exchanges.length > 0;
   const canAccept = !state.isBusy && !excessBytes(instructions.trim(), instructionsBytes);
 
+  /** Completes a decision that got no answer, once the exam shows it. */
+  const settle = useRef<(now: Exam) => unknown>();
+  useEffect(() => void (details && settle.current?.(details)), [details]);
   const decide = async (name: string, fields: object, confirmation: string) => {
+    const finish = () => {
+      if (draft.source.content && ['accept', 'refuse'].includes(name)) draft.clear();
+      props.onConfirmed(confirmation);
+      onLeave();
+    };
     setIsDeciding(true);
-    await command(name, link.role, {exam, ...fields}).finally(() => setIsDeciding(false));
-    if (draft.source.content && ['accept', 'refuse'].includes(name)) draft.clear();
-    props.onConfirmed(confirmation);
-    onLeave();
+    try {
+      await command(name, link.role, {exam, ...fields}).finally(() => setIsDeciding(false));
+    } catch (error) {
+      const {isRecordedIn} = error as Partial<Unconfirmed>;
+      if (isRecordedIn) settle.current = (now) => isRecordedIn(now) && finish();
+      reload();
+      throw error;
+    }
+    finish();
   };
   const accept = async () => {
     if (!protocol) return;
@@ -214,8 +226,6 @@ export function Claimed(props: ClaimedProps) {
   ];
   useScreenKeys(lost ? screenKeys : [...ownKeys, ...screenKeys]);
 
-  const flags =
-    isVital(item) && item.urgency !== 'p0' ? [...new Set(['asked_stat', ...card.flags])] : card.flags;
   const close = () => setDialog('');
   return (
     <section className="panel reg-taken" ref={panel} tabIndex={-1} aria-label={exam} data-exam={exam}>
@@ -232,9 +242,15 @@ export function Claimed(props: ClaimedProps) {
       <div className="reg-halves">
         <div>
           <div className="reg-warnings">
-            <Flags exam={{...card, flags}} />
+            <Flags exam={card} />
           </div>
           <UnapprovedScan exam={details} />
+          {details?.tasks.some((one) => one.twins) && (
+            <div className="callout">
+              <b>{tr('task_phoned_before')}</b>
+              <Twins rows={[details]} />
+            </div>
+          )}
           <AckChange exam={details ?? card} link={link} />
           {/* Answers stand beside their questions, not among the facts. */}
           <ExamFacts
@@ -283,6 +299,7 @@ export function Claimed(props: ClaimedProps) {
       <div className="actions reg-decide" hidden={!!lost}>
         {state.text && <Trouble text={state.text} />}
         {isPhysician && risks && <RiskSummary risks={risks} />}
+        {isPhysician && directory && !protocol && <span className="warn">{tr('reg_choose_protocol')}</span>}
         {isPhysician && (
           <Button
             label={protocol ? tr('reg_accept_as', protocol.name, urgency.toUpperCase()) : tr('reg_accept')}
@@ -308,6 +325,7 @@ export function Claimed(props: ClaimedProps) {
       </div>
       {dialog === 'question' && (
         <QuestionDialog
+          details={details}
           card={card}
           onClose={close}
           onConfirm={(question) => decide('ask_info', {question}, tr('reg_asked', exam))}
@@ -361,7 +379,9 @@ interface TextDialogProps {
 }
 
 /** A question is short, since it is read out on the phone and on small screens. */
-function QuestionDialog({card, ...handlers}: TextDialogProps) {
+function QuestionDialog({card, details, ...handlers}: TextDialogProps & {details: Exam | null}) {
+  const mayBePregnant = !details?.checks?.length || details.checks.some(({item}) => item === 'pregnancy');
+  const questions = usualQuestions.filter((one) => one !== 'pregnancy' || mayBePregnant);
   return (
     <AskText
       exam={card.exam}
@@ -371,7 +391,7 @@ function QuestionDialog({card, ...handlers}: TextDialogProps) {
       text={tr('reg_ask_how')}
       label={tr('reg_question')}
       confirm={tr('reg_ask')}
-      phrases={usualQuestions.map((one) => tr('reg_ask_' + one))}
+      phrases={questions.map((one) => tr('reg_ask_' + one))}
       {...handlers}>
       <ExamLine exam={card} />
     </AskText>

@@ -33,8 +33,7 @@ function useEarlier<T>(draft: DraftHandle<Decision>, earlier: DraftHandle<T>, va
   }, [isDue]);
 }
 
-/** @param promised The urgency that the caller of a phone request was promised. */
-export function useDecision(item: Item, details: Exam | null, promised: string) {
+export function useDecision(item: Item, details: Exam | null) {
   const draft = useDraft<Decision>(item.exam, 'decision', {});
   const [firstSeen] = useState(essentials(item));
   const choose = (choice: Decision) => draft.set((before) => ({basis: firstSeen, ...before, ...choice}));
@@ -48,9 +47,6 @@ export function useDecision(item: Item, details: Exam | null, promised: string) 
     {},
   );
   useEarlier(draft, renamed, renamed.value);
-  useEffect(() => {
-    if (promised && !draft.value.urgency) choose({urgency: promised});
-  }, []);
   const {basis = firstSeen} = draft.value;
   const sources = [draft.source, text.source, renamed.source];
   /** Whether the board may have a saved choice other than the one on screen. */

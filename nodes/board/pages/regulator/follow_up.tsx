@@ -34,6 +34,7 @@ import {MergeButton} from './merge';
 import {taskText} from './notices';
 import {insteadOfUltrasound, type CallForm} from './phone_form';
 import {inState, isAnnounced, totalOf, type Item, type Requests} from './requests';
+import {DismissResemblance, Resemblance} from './resemblance';
 import type {Pending} from './task_list';
 import {CloseTask, useHospitalPhones, type TodoProps} from './tasks';
 
@@ -131,6 +132,21 @@ function TaskButtons(props: TodoProps) {
       {task.may_close && <CloseTask {...closing} {...props} isSmall />}
     </>
   );
+}
+
+function resemblanceEntry(screen: Screen, {row, causes, alike = []}: Pending, onDone: () => void): Entry {
+  const props = {screen, rows: alike, onDone};
+  return {
+    key: 'alike ' + row.exam,
+    exam: row,
+    status: (
+      <>
+        <CauseLine cause={causes[0]} now={screen.link.now()} />
+        <Resemblance {...props} />
+      </>
+    ),
+    actions: causes[0].task?.may_close && <DismissResemblance {...props} />,
+  };
 }
 
 /** One row for each exam. With several causes, each task has its buttons under its own line. */
@@ -270,7 +286,9 @@ export function FollowUp({
   const cancellations = rows
     .filter((row) => row.flags.includes('cancel_asked') && !readingStates.includes(row.state))
     .map((row) => entry(row, progress(row), actions(row, 'grant_cancel', 'refuse_cancel')));
-  const tasks = todos.map((todo) => pendingEntry(screen, todo, onTasksChanged));
+  const tasks = todos.map((todo) =>
+    (todo.alike ? resemblanceEntry : pendingEntry)(screen, todo, onTasksChanged),
+  );
   const messages = unread.map((row) =>
     entry(
       row,

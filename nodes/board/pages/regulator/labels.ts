@@ -4,6 +4,7 @@ import {addTexts} from '../common/labels';
 
 addTexts({
   // The queue.
+  reg_vital_waiting: ['URGENCE VITALE À RÉGULER', 'LIFE-CRITICAL REQUEST WAITING'],
   reg_waiting: ['À réguler', 'To regulate'],
   reg_elsewhere: ['Prises par un collègue : {0}', 'With a colleague: {0}'],
   reg_cut: [
@@ -61,6 +62,7 @@ addTexts({
     'This protocol is for life-threatening cases: always P0.',
   ],
   reg_accept: ['Accepter', 'Accept'],
+  reg_choose_protocol: ['Choisissez d’abord un protocole.', 'Select a protocol first.'],
   reg_accept_as: ['Accepter : {0}, {1}', 'Accept: {0}, {1}'],
   reg_accepted: ['{0} accepté : {1}, {2}', '{0} accepted: {1}, {2}'],
   reg_doubt_title: ['Confirmer le protocole : {0}', 'Confirm the protocol: {0}'],

@@ -7,6 +7,8 @@ export interface Option {
   text: string;
   /** More words by which the option is found. */
   keywords?: string;
+  /** Typed in full, it counts as the option's code. */
+  abbreviation?: string;
 }
 
 const wordsOf = (text: string) =>
@@ -19,10 +21,11 @@ export function matchingOptions(options: Option[], typed: string) {
   const wanted = wordsOf(typed);
   if (wanted.length === 0) return [];
   const matches = (option: Option) => {
-    const words = wordsOf(`${option.text} ${option.keywords ?? ''}`);
+    const words = wordsOf(`${option.text} ${option.keywords ?? ''} ${option.abbreviation ?? ''}`);
     return wanted.every((part) => words.some((word) => word.startsWith(part)));
   };
-  const rank = (option: Option) => Number(folded(option.value).startsWith(wanted[0]));
+  const rank = (option: Option) =>
+    Number(folded(option.value).startsWith(wanted[0]) || wanted.includes(option.abbreviation ?? ''));
   return options.filter(matches).sort((a, b) => rank(b) - rank(a));
 }
 

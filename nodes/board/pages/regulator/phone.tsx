@@ -8,16 +8,19 @@ import {useKeys} from '../common/keys';
 import {modalityText, tr} from '../common/labels';
 import {call, type Link} from '../common/link';
 import {useDirectory} from '../common/queries';
-import {Button, Dialog, Field, submitting, Trouble, useAction} from '../design/controls';
+import {Button, Dialog, Field, submitting, Trouble} from '../design/controls';
+import {announce} from '../design/notices';
 import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
 import {useBirthDate} from '../exam/birth_date';
-import {sideOptions, unitOf, unitOptions} from '../exam/request_fields';
+import {asNewRequest, hasSameFields, sideOptions, unitOf, unitOptions} from '../exam/request_fields';
+import {useSending} from '../exam/request_sending';
 import {WithPhones} from '../worklist/columns';
 import {UrgencyChoice} from './choices';
 import {urgencyKeys} from './keys';
 import {matchingOptions, type Option} from './matching';
 import {
+  callTitle,
   examOptions,
   hospitalOptions,
   missingText,
@@ -106,17 +109,20 @@ export function useCalls() {
   return useDraft<Record<string, CallForm>>('', 'phone', {});
 }
 
-function useCall(first: CallForm) {
+function useCall(first: CallForm, isLocked: boolean) {
   const draft = useCalls();
-  const latest = useRef(draft);
-  latest.current = draft;
+  // An answer may come after the dialog has closed, and another call has begun.
+  const saved = () => (draft.source.content?.value ?? {}) as Record<string, CallForm>;
   const set = (key: string) => (value: string) =>
-    draft.set((all) => ({...all, [first.id]: {...(all[first.id] ?? first), [key]: value}}));
+    isLocked || draft.set((all) => ({...all, [first.id]: {...(all[first.id] ?? first), [key]: value}}));
   const discard = () => {
-    const others = Object.entries(latest.current.value).filter(([id]) => id !== first.id);
+    const others = Object.entries(saved()).filter(([id]) => id !== first.id);
     return others.length > 0 ? draft.set(Object.fromEntries(others)) : draft.clear();
   };
-  return {draft, form: draft.value[first.id] ?? first, set, discard};
+  const form = draft.value[first.id] ?? first;
+  /** What was typed in another tab meanwhile has not been sent, and stays among the saved calls. */
+  const finish = () => hasSameFields(saved()[first.id] ?? form, form) && discard();
+  return {draft, form, set, discard, finish};
 }
 
 /** Tells the caller of an ultrasound at once where to send the patient. */
@@ -138,16 +144,18 @@ interface PhoneDialogProps {
   /** What is known before the user types. */
   first: CallForm;
   onClose: () => void;
-  onSent: (exam: string, urgency: string) => void;
+  /** @param isAwaited The dialog is still open. */
+  onSent: (exam: string, isAwaited: boolean) => void;
 }
 
 export function PhoneDialog({link, first, onClose, onSent}: PhoneDialogProps) {
   const directory = useDirectory();
-  const {draft, form, set, discard} = useCall(first);
+  const {run, isAwaited, failure, isOpen} = useSending(first.id);
+  const {draft, form, set, discard, finish} = useCall(first, isAwaited);
   const {hint} = useBirthDate(form.birth);
   const [recourse, setRecourse] = useState('');
   const [isTried, setIsTried] = useState(false);
-  const [state, run] = useAction();
+  const box = useRef<HTMLFormElement>(null);
   // Used with Alt, since the focus is in a field.
   useKeys(urgencyKeys(set('urgency')));
   if (recourse) return <RecourseDialog text={recourse} onClose={onClose} />;
@@ -156,12 +164,22 @@ export function PhoneDialog({link, first, onClose, onSent}: PhoneDialogProps) {
   const missing = missingText(form, read);
   const send = () => {
     setIsTried(true);
-    if (missing || state.isBusy) return;
-    run(async () => {
-      const reply = await call<CommandReply>(`requests?role=${link.role}`, requestOfCall(form, read));
-      discard();
-      if (reply.text && read.modality === 'US') setRecourse(reply.text);
-      else onSent(reply.exam ?? '', read.urgency);
+    if (missing) return;
+    set('id')(first.id); // saves a prefilled call in which nothing was typed
+    run(callTitle(form), async () => {
+      const request = asNewRequest(requestOfCall(form, read));
+      const reply = await call<CommandReply>(`requests?role=${link.role}`, request);
+      finish();
+      if (reply.text && read.modality === 'US') {
+        if (box.current) return setRecourse(reply.text);
+        const patient = callTitle(form);
+        const title = tr('reg_not_read');
+        const text = `${patient} · ${title} ${reply.text}`;
+        announce({key: 'recourse ' + first.id, text, tone: 'warn', alarm: {title, patient}});
+        if (isOpen()) onClose();
+      } else {
+        onSent(reply.exam ?? '', isOpen());
+      }
     });
   };
   const abandon = () => {
@@ -177,15 +195,15 @@ export function PhoneDialog({link, first, onClose, onSent}: PhoneDialogProps) {
       <Button
         label={`${sendLabel} (${read.urgency.toUpperCase()})`}
         kind="main"
-        disabled={state.isBusy}
+        disabled={isAwaited}
         onClick={send}
       />
-      <Button label={tr('reg_discard_call')} kind="quiet" onClick={abandon} />
+      <Button label={tr('reg_discard_call')} kind="quiet" disabled={isAwaited} onClick={abandon} />
     </>
   );
   return (
     <Dialog title={tr('reg_phoned')} onClose={onClose} isWide actions={actions}>
-      <form onSubmit={submitting(send)}>
+      <form onSubmit={submitting(send)} ref={box}>
         <div className="fields">
           <Picker
             label={tr('reg_hospital')}
@@ -249,8 +267,9 @@ export function PhoneDialog({link, first, onClose, onSent}: PhoneDialogProps) {
         </details>
         <button type="submit" hidden />
       </form>
+      {isAwaited && <p className="warn">{tr('request_awaited')}</p>}
       <DraftStatus draft={draft} />
-      <Trouble text={(isTried && missing) || state.text} />
+      <Trouble text={(isTried && missing) || failure} />
     </Dialog>
   );
 }

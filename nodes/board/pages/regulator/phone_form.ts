@@ -18,7 +18,7 @@ const spokenWords: Record<string, string> = {
   POLYTRAUMA: 'polytrauma trauma bodyscanner avp',
   CRANE: 'scanner cerebral tete head',
   CEPH: 'cephalee tete head',
-  EP: 'embolie ep scanner',
+  EP: 'embolie ep scanner pulmonary embolism',
   THORAX: 'scanner poumon chest',
   ABDO: 'scanner ventre appendicite abdomen',
   COLIQUE: 'scanner rein',
@@ -40,6 +40,7 @@ export function examOptions(directory: Directory | null): Option[] {
       value: code,
       text: name,
       keywords: `${code} ${modality} ${spokenWords[code.split(/[- ]/)[0]] ?? ''}`,
+      abbreviation: /^EP\b/.test(code) ? 'pe' : undefined,
     }));
 }
 

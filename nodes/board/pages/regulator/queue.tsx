@@ -16,7 +16,10 @@ import {isDue, waitOf} from '../waits/causes';
 import {UrgencyCode} from '../worklist/columns';
 import {classes, joined} from '../worklist/text';
 import type {RegulationState} from './regulation_state';
-import {inState, isVital, receivedAt, shownMax, totalOf, type Item} from './requests';
+import {inState, receivedAt, shownMax, totalOf, type Item} from './requests';
+
+/** Why a request ranks ahead of its urgency. */
+const rankingFlags = ['vital_procedure', 'urgency_lowered', 'asked_stat', 'vital_question'];
 
 const queueButtons = () => [...document.querySelectorAll<HTMLElement>('.reg-item')];
 
@@ -45,6 +48,7 @@ interface RequestProps {
 
 function Request({item, now, isLate, isMine, isCurrent, isAlerting, hasUnread, onOpen}: RequestProps) {
   const {card, state} = item;
+  const flag = item.urgency !== 'p0' && rankingFlags.find((one) => card.flags.includes(one));
   const isOthers = state === 'IN_REGULATION' && !isMine;
   return (
     <button
@@ -67,7 +71,7 @@ function Request({item, now, isLate, isMine, isCurrent, isAlerting, hasUnread, o
       <small className="reg-cut ellipsis">{placeName(card.establishment)}</small>
       <small className="number">{item.exam}</small>
       <span className="reg-wide reg-warnings">
-        {isVital(item) && item.urgency !== 'p0' && <Badge tone="bad">{tr('flag_asked_stat')}</Badge>}
+        {flag && <Badge tone={flag === 'vital_question' ? 'warn' : 'bad'}>{tr('flag_' + flag)}</Badge>}
         {state === 'REQUESTED' && !!card.answers?.length && <Badge tone="good">{tr('reg_answered')}</Badge>}
         {hasUnread && <Badge tone="info">{tr('reg_unread')}</Badge>}
         {isMine && !isCurrent && <Badge tone="info">{tr('reg_yours')}</Badge>}

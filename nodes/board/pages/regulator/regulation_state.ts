@@ -2,7 +2,7 @@
 
 import {eventLabel, tr} from '../common/labels';
 import type {Event} from '../common/types';
-import {applyToRequests, inState, isVital, type Item, type Requests} from './requests';
+import {applyToRequests, inState, isVital, ranked, rankOf, type Item, type Requests} from './requests';
 
 export class RegulationState {
   readonly requests: Requests = new Map();
@@ -16,11 +16,16 @@ export class RegulationState {
   /** False until the first message from the board has been applied. */
   isLoaded = false;
   private chosen = '';
+  /** The request that was last left. The event of its decision may still be on its way. */
+  private left: Item | undefined;
 
   constructor(private readonly user: string) {}
 
   /** @param exam Empty: no request is on screen. */
   choose(exam: string) {
+    // A vital request that another pushes off the screen is still claimed, so no colleague sees it.
+    if (exam && this.current && !this.lost && isVital(this.current)) this.alerting.add(this.current.exam);
+    this.alerting.delete(exam);
     this.chosen = exam;
     this.current = undefined;
     this.lost = '';
@@ -28,6 +33,7 @@ export class RegulationState {
   }
 
   leave(exam: string) {
+    this.left = this.requests.get(exam);
     if (exam === this.chosen) this.choose('');
   }
 
@@ -42,6 +48,13 @@ export class RegulationState {
       if (own) this.choose(own.exam);
     }
     this.isLoaded = true;
+  }
+
+  /** The unclaimed requests and the user's own claims, except the one on screen; most urgent first. */
+  waiting() {
+    const isSetAside = (one: Item) =>
+      one.state === 'IN_REGULATION' && one.by === this.user && one.exam !== this.chosen && one !== this.left;
+    return ranked([...this.requests.values()].filter((one) => one.state === 'REQUESTED' || isSetAside(one)));
   }
 
   /** A view has each request's last event, which may not be its claim. */
@@ -66,10 +79,11 @@ export class RegulationState {
     }
   }
 
-  /** A request from before the page opened, or from a backlog, rings only if it is vital. */
+  /** A request from before the page opened, or from a backlog, rings only if it is vital or moves up. */
   private applyEvent(event: Event) {
     const {exam = ''} = event;
-    const isNew = !this.requests.has(exam) || event.kind === 'RegulationOverdue';
+    const before = this.requests.get(exam);
+    const isNew = !before || event.kind === 'RegulationOverdue';
     const hasWaited = !this.isLoaded || (event.kind === 'RequestSubmitted' && event.text === 'deferred');
     if (event.kind === 'RequestAmended' && event.text === 'critical_analyte')
       this.criticalAnalytes.set(exam, String(event.index));
@@ -77,7 +91,11 @@ export class RegulationState {
       this.criticalAnalytes.delete(exam);
     applyToRequests(this.requests, event);
     const item = this.requests.get(exam);
-    if (item?.state !== 'REQUESTED') this.alerting.delete(exam);
+    const staysClaimed = before?.state === 'IN_REGULATION' && item?.state === 'IN_REGULATION';
+    if (item?.state !== 'REQUESTED') {
+      if (!staysClaimed) this.alerting.delete(exam);
+    } else if (before && rankOf(item) < rankOf(before)) this.alerting.add(exam);
+    else if (before?.state !== 'REQUESTED' && isVital(item)) this.alerting.add(exam);
     else if (isNew && (!hasWaited || isVital(item))) this.alerting.add(exam);
     if (exam === this.chosen) this.followChosen(eventLabel(event));
   }

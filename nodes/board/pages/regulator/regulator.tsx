@@ -24,7 +24,6 @@ import {CutNote, useExamList} from '../exam/lists';
 import {deferralsOf, newestRows} from '../waits/causes';
 import {useDueList, useWaitChimes} from '../waits/due';
 import {Confirmation, useConfirmation} from '../worklist/confirmation';
-import {classes} from '../worklist/text';
 import {RecordDialog} from './actions';
 import {Claimed} from './claimed';
 import type {Screen} from './context';
@@ -36,19 +35,22 @@ import {callTitle, type CallForm} from './phone_form';
 import {focusQueue, Queue} from './queue';
 import {FailingLinks, Refusals, useRefusals} from './refusals';
 import {RegulationState} from './regulation_state';
-import {inState, isVital, type Item} from './requests';
+import {isVital, type Item} from './requests';
 import {OtherStudies, PendingStudies, StudiesReminder, useStudies} from './studies';
 import {arrangeTasks} from './task_list';
-import {PressingTask, useTaskAlarm} from './tasks';
+import {PressingTask, RingingTask, useTaskAlarm} from './tasks';
 
 /** Rings while a vital request waits, or any request while the user is idle; otherwise chimes once. */
-function useRequestAlarm({requests, alerting, current, lost}: RegulationState) {
-  const waiting = inState(requests, 'REQUESTED').filter((one) => alerting.has(one.exam));
+function useRequestAlarm(state: RegulationState) {
+  const {alerting, current, lost} = state;
+  const waiting = state.waiting().filter((one) => alerting.has(one.exam));
   const isUrgent = waiting.some(isVital);
+  const exam = waiting.find(isVital)?.exam ?? [...alerting].pop() ?? '';
   useAlarm(
-    waiting.length ? tr(isUrgent ? 'flag_asked_stat' : 'reg_waiting') : '',
+    waiting.length ? tr(isUrgent ? 'reg_vital_waiting' : 'reg_waiting') : '',
     isUrgent ? 'p0' : current && !lost ? 'once' : 'p2',
-    [...alerting].pop(),
+    exam,
+    {exam},
   );
 }
 
@@ -135,12 +137,11 @@ export function Regulator({me, link}: ScreenProps) {
   const studies = useStudies(link);
   const refusals = useRefusals(link);
   const [confirmation, confirm] = useConfirmation();
-  const [promised, setPromised] = useState({exam: '', urgency: ''});
   const [claiming, run] = useAction();
   useAddressedExam(link.role, openRecord);
 
   const isPhysician = link.role === 'regulator';
-  const waiting = inState(state.requests, 'REQUESTED');
+  const waiting = state.waiting();
   const idleText = waiting.length === 0 ? 'reg_idle_empty' : isPhysician ? 'reg_idle' : 'reg_idle_assistant';
   const closeDialog = () => openDialog(null);
   const screen: Screen = {link, openDialog, closeDialog, openRecord, showClaimed: choose, confirm};
@@ -156,10 +157,10 @@ export function Regulator({me, link}: ScreenProps) {
     else if (isPhysician && (stage === 'REQUESTED' || !by)) claim(exam);
     else openRecord(exam);
   };
-  const onCallSent = (exam: string, urgency: string) => {
-    closeDialog();
-    setPromised({exam, urgency});
+  const onCallSent = (exam: string, isAwaited: boolean) => {
     confirm(tr('reg_entered', exam));
+    if (!isAwaited) return; // a late answer must not replace the patient on screen
+    closeDialog();
     if (isPhysician) claim(exam);
   };
   /** @param known With an `id`, it is a saved call. */
@@ -168,7 +169,7 @@ export function Regulator({me, link}: ScreenProps) {
     openDialog(() => <PhoneDialog link={link} first={first} onClose={closeDialog} onSent={onCallSent} />);
   };
 
-  const next = {key: 'n', label: tr('reg_next'), run: () => waiting.length > 0 && claim(waiting[0].exam)};
+  const next = {key: 'n', label: tr('reg_next'), run: () => waiting.length > 0 && openRequest(waiting[0])};
   const call = {key: 't', label: tr('reg_phone'), run: () => openCall({})};
   const vitalCall = {key: 'p', label: tr('reg_phone_vital'), run: () => openCall({urgency: 'p0'})};
   const silence = {
@@ -193,7 +194,7 @@ export function Regulator({me, link}: ScreenProps) {
         <span className="reg-vital-call">
           <Button {...buttonOf(vitalCall)} icon="phone" />
         </span>
-        {(state.alerting.size > 0 || taskAlarm.isAlerting || studies.isAlerting || refusals.isAlerting) && (
+        {(state.alerting.size > 0 || taskAlarm.ringing || studies.isAlerting || refusals.isAlerting) && (
           <Button {...buttonOf(silence)} icon="bell" />
         )}
         {current && <StudiesReminder studies={studies} />}
@@ -211,7 +212,8 @@ export function Regulator({me, link}: ScreenProps) {
         ))}
       </div>
       <CutNote lists={[tasks, due]} />
-      <div className={classes('attention-list', taskAlarm.isAlerting && 'reg-ringing')}>
+      <RingingTask todo={taskAlarm.ringing} />
+      <div className="attention-list">
         {todos.pressing.map((todo) => (
           <PressingTask key={todo.key} screen={screen} todo={todo} onDone={reload} />
         ))}
@@ -234,7 +236,6 @@ export function Regulator({me, link}: ScreenProps) {
               key={current.exam}
               link={link}
               item={current}
-              promised={promised.exam === current.exam ? promised.urgency : ''}
               lost={state.lost}
               screenKeys={screenKeys}
               onConfirmed={confirm}
@@ -259,7 +260,7 @@ export function Regulator({me, link}: ScreenProps) {
           <OtherStudies screen={screen} studies={studies} />
         </div>
       </div>
-      <Confirmation text={confirmation} />
+      <Confirmation text={confirmation} lacksName />
       {renderDialog(null)}
     </>
   );

@@ -24,7 +24,7 @@ export function isAnnounced({state, card}: Pick<Item, 'state' | 'card'>) {
   return state === 'HELD' && card.flags.includes('announced');
 }
 
-/** P0, or requested as P0 and not yet regulated. */
+/** P0, requested as P0, or for a vital procedure. */
 export function isVital(item: Item) {
   // The urgency is the latest event's, which may have come without a card.
   return item.card.alert === 'alarm' || item.urgency === 'p0';
@@ -52,16 +52,28 @@ export function applyToRequests(requests: Requests, event: Event) {
   });
 }
 
+const idleAfterMs = 7 * 24 * 3600 * 1000;
+
 export function receivedAt(item: Item) {
   return Date.parse(item.card.received_at ?? '') || item.since;
 }
 
-/** Vital requests first, then by urgency, then by arrival. */
+/** A board of an earlier release sends no rank. */
+export function rankOf(item: Item) {
+  return isVital(item) ? 0 : (item.card.rank ?? 1 + Number(item.urgency[1]));
+}
+
 export function inState(requests: Requests, state: ExamState) {
-  const rank = (one: Item) => (isVital(one) ? 'p0' : one.urgency);
-  return [...requests.values()]
-    .filter((one) => one.state === state)
-    .sort((a, b) => rank(a).localeCompare(rank(b)) || receivedAt(a) - receivedAt(b));
+  return ranked([...requests.values()].filter((one) => one.state === state));
+}
+
+/** By rank, then by arrival. */
+export function ranked(all: Item[]) {
+  // Abandoned routine requests come last in their rank, so that they hide no new one.
+  const newest = Math.max(...all.map(receivedAt));
+  const isRoutine = (one: Item) => rankOf(one) > 2;
+  const isOld = (one: Item) => Number(isRoutine(one) && newest - receivedAt(one) >= idleAfterMs);
+  return all.sort((a, b) => rankOf(a) - rankOf(b) || isOld(a) - isOld(b) || receivedAt(a) - receivedAt(b));
 }
 
 /** A node sends at least this many requests of each state, the most urgent first. */

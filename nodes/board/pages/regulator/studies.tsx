@@ -30,8 +30,14 @@ export function useStudies(link: Link) {
   const [muted, setMuted] = useState<string[]>([]);
   const groups = groupStudies(list?.studies ?? []);
   const alerted = groups.unrequested.filter((one) => one.alerted).map((one) => one.key);
-  const alerting = alerted.find((key) => !muted.includes(key));
-  useAlarm(alerting ? tr('reg_study_unrequested') : '', 'p2', alerting);
+  const alerting = groups.unrequested.find((one) => one.alerted && !muted.includes(one.key));
+  const patient = alerting?.patients.map(({sealed}) => patientName(sealed)).join(', ') || tr('unknown');
+  useAlarm(
+    alerting ? tr('reg_study_unrequested') : '',
+    'p2',
+    alerting?.key,
+    alerting && {exam: alerting.key, patient},
+  );
   return {
     ...groups,
     results: list?.results ?? [],

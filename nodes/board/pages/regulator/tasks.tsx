@@ -8,6 +8,8 @@ import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useDirectory, useExam, useMessages} from '../common/queries';
 import {Button, Trouble, useAction} from '../design/controls';
+import {Named} from '../design/named';
+import {Pinned} from '../design/pinned';
 import {ExamBrief, TaskReasons} from '../exam/brief';
 import {isFinished} from '../exam/lists';
 import {Side} from '../exam/facts';
@@ -43,13 +45,23 @@ export function useTaskAlarm(link: Link, todos: Todo[]) {
   const alerting = todos.find((one) => !muted.includes(one.key));
   const shown = alerting ?? todos.find(Boolean);
   const sound = !alerting ? '' : alerting.task.alert === 'alarm' ? 'p0' : 'p1';
-  useAlarm(
-    shown ? taskText(shown.task.task) : '',
-    sound,
-    shown?.key,
-    shown && {exam: shown.row.exam, patient: shown.row.exam},
+  useAlarm(shown ? taskText(shown.task.task) : '', sound, shown?.key, shown && {exam: shown.row.exam});
+  return {ringing: alerting, mute: () => setMuted(todos.map((one) => one.key))};
+}
+
+/** Says what rings, however far the page has scrolled from its card. */
+export function RingingTask({todo}: {todo?: Todo}) {
+  if (!todo) return null;
+  const {row, task} = todo;
+  const show = () =>
+    document.querySelector(`:is(.attention, .reg-study)[data-exam="${row.exam}"]`)?.scrollIntoView();
+  return (
+    <Pinned>
+      <button type="button" className="banner reg-ringing" data-alert={task.alert} onClick={show}>
+        <Named text={tr('reg_notice', row.exam, taskText(task.task))} />
+      </button>
+    </Pinned>
   );
-  return {isAlerting: !!alerting, mute: () => setMuted(todos.map((one) => one.key))};
 }
 
 interface CloseTaskProps extends TodoProps {
@@ -78,7 +90,10 @@ export function CloseTask({screen, todo: {row, task}, onDone, label, text, isSma
           reason,
           revision: row.revision,
           seen: row.result_index,
-        }).then(onDone)
+        }).then(({why}) => {
+          if (why === 'newer_result') screen.confirm(tr('reg_notice', row.exam, tr('form_newer_result')));
+          onDone();
+        })
       }>
       <ExamBrief link={link} row={row} />
     </AskText>

@@ -11,49 +11,24 @@ import {useEffect, useState} from 'react';
 import {createPortal} from 'react-dom';
 
 import {Invited, Locked, LogIn} from '../account/login';
+import {handOverResponse, isProviderWindow} from '../account/provider_window';
 import {returnFromProvider, type Pending} from '../account/second_factor';
 import {useAddress} from '../common/address';
-import {setScreenTitle, useAlarm} from '../common/alarms';
-import {boardChanged, forgetLogin, lockedHere, watchBoards} from '../common/boards';
+import {setScreenTitle} from '../common/alarms';
+import {watchBoards} from '../common/board_watch';
+import {boardChanged, forgetLogin, lockedHere, restorePlace} from '../common/boards';
 import {language, tr} from '../common/labels';
 import {call, onAccessChanged} from '../common/link';
-import {useSoundState} from '../common/sound';
 import type {Me} from '../common/types';
 import {DetachedContext} from '../common/visibility';
 import {followTheme} from '../design/theme';
 import {PagedView} from '../federation/federation';
 import {Wall} from '../federation/wall';
 import {StartPage} from '../start/start';
+import {CannotRing, releaseTab} from './cannot_ring';
 import {OtherBoardLinks} from './moved';
-import {identify, logOut, pagePerson, root, startAfresh} from './session';
+import {identify, logOut, root, startAfresh} from './session';
 import {Workspace} from './workspace';
-
-/** The roles that work waits for. The others only watch. */
-const alertedRoles = [
-  'reader',
-  'regulator',
-  'assistant',
-  'requester',
-  'technologist',
-  'duty_head',
-  'site_lead',
-];
-
-/** It floats and lets clicks through: the click that removes it must not move the page. */
-function SoundPrompt({me}: {me: Me}) {
-  const state = useSoundState();
-  const isMissed = state === 'missed';
-  if (state === 'on' || (!isMissed && !me.roles.some((role) => alertedRoles.includes(role)))) return null;
-  return (
-    <div
-      key={state}
-      className={isMissed ? 'banner floating' : 'sound-prompt'}
-      role={isMissed ? 'alert' : 'status'}
-      data-region={'sound-' + state}>
-      {tr('sound_' + state)}
-    </div>
-  );
-}
 
 const workspace = document.createElement('div');
 const attachWorkspace = (parent: HTMLElement | null) => parent?.append(workspace);
@@ -69,6 +44,7 @@ function Board() {
   const deny = (code: string, why?: string, pending?: Pending) => {
     if (code === 'log_in') setMe(null);
     if (code === 'log_in') forgetLogin();
+    if (why === 'logout' || why === 'other_person') releaseTab();
     if (why === 'key_revoked') setProblem(tr('login_revoked'));
     setAccess({code, pending});
   };
@@ -106,7 +82,6 @@ function Board() {
     document.body.dataset.person = me ? me.name : '';
     if (!me) setScreenTitle('Vigie');
   }, [me]);
-  useAlarm(code === 'log_in' && pagePerson ? tr('logged_out') : '', 'once');
   const {section, item, query} = useAddress();
   if (section === 'invitation')
     return <Invited invitation={item} name={query.name ?? ''} onDone={startAfresh} />;
@@ -128,7 +103,7 @@ function Board() {
         <p className="empty">{tr(hasFailed ? 'unreachable' : 'loading')}</p>
       )}
       {hasFailed && <OtherBoardLinks />}
-      {me && <SoundPrompt me={me} />}
+      <CannotRing access={code} />
     </>
   );
 }
@@ -137,5 +112,10 @@ function Board() {
 addEventListener('pageshow', (event) => event.persisted && startAfresh());
 document.documentElement.lang = language();
 followTheme();
-watchBoards();
-root.render(<Board />);
+if (isProviderWindow()) {
+  handOverResponse();
+} else {
+  restorePlace();
+  watchBoards();
+  root.render(<Board />);
+}

@@ -3,7 +3,7 @@
 import {useEffect, useState} from 'react';
 
 import {download} from '../common/address';
-import {boardChanged, currentBoard, homeBoard, movedAt, moveTo, otherBoards} from '../common/boards';
+import {boardChanged, currentBoard, movedAt, otherBoards} from '../common/boards';
 import {addTexts, placeName, tr} from '../common/labels';
 import {call} from '../common/link';
 import {onWindow, useSignal} from '../common/signal';
@@ -11,8 +11,6 @@ import {Button, useAction} from '../design/controls';
 
 addTexts({
   moved_to: ['Vous travaillez maintenant sur le tableau de {0}.', 'You are now working on the board at {0}.'],
-  moved_return: ['Revenir à {0}', 'Return to {0}'],
-  moved_not_back: ['{0} n’est pas encore disponible.', '{0} is not available yet.'],
   moved_others: ['Autres tableaux :', 'Other boards:'],
 });
 
@@ -40,13 +38,10 @@ export function MovedBanner() {
       run(() => fetchLink(link)).then((isDone) => isDone || setClosed(0));
     }),
   );
-  if (movedAt() <= closed) return null;
-  const home = placeName(homeBoard().site);
-  const goHome = () => moveTo(homeBoard()).catch(() => Promise.reject(new Error(tr('moved_not_back', home))));
+  if (!url || movedAt() <= closed) return null;
   return (
     <div className="banner calm moved" role="status" data-region="moved">
       {tr('moved_to', placeName(site))}
-      {url && <Button label={tr('moved_return', home)} isSmall onClick={() => run(goHome)} />}
       <Button label={tr('close')} isSmall onClick={() => setClosed(movedAt())} />
       {state.text}
     </div>

@@ -7,6 +7,7 @@ import {canMove} from '../common/boards';
 import {placeName, tr} from '../common/labels';
 import {call, type Link} from '../common/link';
 import {useDirectory, useLinkState} from '../common/queries';
+import {hospitalRoles} from '../common/roles';
 import {durationText} from '../common/time';
 import type {HospitalTrying} from '../common/types';
 import {Button} from '../design/controls';
@@ -15,7 +16,6 @@ import {worksAlone} from '../local/mode';
 
 const openingMs = 2500; // a socket that is not open yet is no outage
 const statusEveryMs = 2000;
-const hospitalRoles = ['requester', 'technologist'];
 
 /** Green only while a session is open at a centre that is in service. */
 export function ServiceIndicator({link}: {link: Link}) {
@@ -106,9 +106,9 @@ export function ServiceBanner({link, site}: {link: Link; site: string}) {
   );
   if (state.lost) {
     return banner(
-      tr('desk_lost', state.lost),
+      state.isElsewhere ? tr('desk_elsewhere') : tr('desk_lost', state.lost),
       ' ',
-      <Button label={tr('take_back')} onClick={() => location.reload()} />,
+      <Button label={tr('take_back')} onClick={() => link.takeSession()} />,
     );
   }
   if (!state.up && silentMs >= openingMs)

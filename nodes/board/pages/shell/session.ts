@@ -16,6 +16,7 @@ import {actAs, call} from '../common/link';
 import {loadDirectory} from '../common/queries';
 import type {Me} from '../common/types';
 import {flushDrafts, forgetSavedDrafts, restoreDrafts} from '../drafts/drafts';
+import {releaseTab, ringFor} from './cannot_ring';
 
 export const root = createRoot(document.getElementById('board') as Element);
 
@@ -29,6 +30,7 @@ export async function lock(me: Me) {
 /** The user may walk away, so the screen locks if the board keeps them waiting. */
 export async function logOut() {
   const timeoutMs = 2000;
+  ringFor('');
   setTimeout(lockHere, timeoutMs);
   await Promise.race([flushDrafts(), ...(canMove() ? [pause(timeoutMs)] : [])]);
   const notified = notifyOtherBoards('logout');
@@ -36,6 +38,7 @@ export async function logOut() {
   forgetLogin();
   forgetSavedDrafts();
   root.unmount();
+  releaseTab();
   await notified;
   location.replace(url);
 }
@@ -59,6 +62,7 @@ export async function identify(): Promise<Me | null> {
   }
   pagePerson = me.person;
   actAs(me.person);
+  ringFor(me.person);
   rememberLogin(me);
   if (canMove()) navigator.serviceWorker?.register('/worker.js').catch(() => {});
   loadCatalogue(await call('labels'));

@@ -3,12 +3,13 @@
 import {useState} from 'react';
 
 import {AccountBanners, AccountDialog} from '../account/account';
+import {RenewalOffer} from '../account/renewal';
 import {href} from '../common/address';
-import {notificationPermission} from '../common/alarms';
+import {notificationPermission, useAlarm} from '../common/alarms';
 import {boardChanged, currentBoard} from '../common/boards';
 import {keySettings, knownKeys} from '../common/keys';
 import {addTexts, language, placeName, reloadInOtherLanguage, tr} from '../common/labels';
-import type {Link} from '../common/link';
+import {hasUnansweredCommand, type Link} from '../common/link';
 import {useTicks} from '../common/queries';
 import {useSignal} from '../common/signal';
 import {clock} from '../common/time';
@@ -165,6 +166,7 @@ function NotificationSwitch() {
 export function TopBar({me, link, roles, home, current, onAccountChanged}: TopBarProps) {
   useTicks();
   useSignal(boardChanged);
+  useAlarm(hasUnansweredCommand() ? tr('command_unconfirmed') : '', ''); // for dialogs and the lock screen
   const [dialog, setDialog] = useState('');
   const onClose = () => setDialog('');
   const onAccount = () => setDialog('account');
@@ -191,7 +193,13 @@ export function TopBar({me, link, roles, home, current, onAccountChanged}: TopBa
       </header>
       {/* The key keeps a move from being announced as the end of working alone. */}
       {link && <ServiceBanner key={currentBoard().url} link={link} site={currentBoard().site} />}
+      {hasUnansweredCommand() && (
+        <div className="banner calm" role="status" data-region="repeating">
+          {tr('command_repeated')}
+        </div>
+      )}
       <MovedBanner />
+      {me.has_account && <RenewalOffer isInUse={!link?.state.isElsewhere} />}
       <AccountBanners me={me} onOpen={onAccount} />
       {dialog === 'menu' && <Menu me={me} onClose={onClose} onAccount={me.has_account ? onAccount : null} />}
       {dialog === 'account' && <AccountDialog me={me} onChanged={onAccountChanged} onClose={onClose} />}

@@ -3,17 +3,20 @@
 import {Component, useEffect, useRef, type ReactNode} from 'react';
 
 import {href, navigate, parseAddress, useAddress} from '../common/address';
-import {setScreenTitle, useAlarmTitles, useWakefulTab} from '../common/alarms';
+import {setScreenTitle, useAlarm, useAlarmTitles} from '../common/alarms';
 import {addTexts, hasText, tr} from '../common/labels';
 import {personalKey} from '../common/link';
+import {useOutcomesOf} from '../common/outcome';
 import {useLink} from '../common/queries';
 import type {Me} from '../common/types';
 import {VisibilityContext} from '../common/visibility';
 import {Button} from '../design/controls';
 import {Empty, EmptyPanel} from '../design/layout';
+import {LinkContext, NamedAlarms} from '../design/named';
 import {UnsentNotices} from '../exam/unsent_notices';
 import {LocalRegulation} from '../local/borrowed_screens';
 import {UnreadNotices} from '../messages/unread_notices';
+import {useRingWatch} from './cannot_ring';
 import {screens, sections} from './sections';
 import {TopBar} from './top_bar';
 
@@ -26,6 +29,16 @@ addTexts({
   ],
 });
 
+/** The screen's own alarms have ended with it, so this one repeats until the reload. */
+function BrokenScreen({cause}: {cause: string}) {
+  useAlarm(tr('broken'), 'p1');
+  return (
+    <EmptyPanel role="alert" icon="alert" title={tr('broken')} hint={cause}>
+      <Button label={tr('reload')} kind="main" onClick={() => location.reload()} />
+    </EmptyPanel>
+  );
+}
+
 /** When a screen fails, the top bar remains, and the user is offered a reload. */
 class ErrorBoundary extends Component<{children: ReactNode}, {text: string}> {
   state = {text: ''};
@@ -33,12 +46,7 @@ class ErrorBoundary extends Component<{children: ReactNode}, {text: string}> {
     return {text: String(error)};
   }
   render() {
-    if (!this.state.text) return this.props.children;
-    return (
-      <EmptyPanel role="alert" icon="alert" title={tr('broken')} hint={this.state.text}>
-        <Button label={tr('reload')} kind="main" onClick={() => location.reload()} />
-      </EmptyPanel>
-    );
+    return this.state.text ? <BrokenScreen cause={this.state.text} /> : this.props.children;
   }
 }
 
@@ -59,12 +67,15 @@ function useRole(roles: string[], section: string) {
  * @param props section: a reader's local regulation shows its own alarms
  */
 function AlarmBanner({role, section}: {role: string; section: string}) {
-  const shown = section === 'regulate' ? [tr('reg_waiting'), tr('flag_asked_stat')] : [];
+  const shown = section === 'regulate' ? [tr('reg_waiting'), tr('reg_vital_waiting')] : [];
   const titles = useAlarmTitles().filter((title) => !shown.includes(title));
   if (titles.length === 0) return null;
   return (
     <div className="banner sticky hidden-alarms" role="alert" data-region="hidden-alarms">
-      <span className="ellipsis">{titles.join(' · ')}</span> <a href={href(role)}>{tr('shell_return')}</a>
+      <span className="ellipsis">
+        <NamedAlarms except={shown} />
+      </span>
+      <a href={href(role)}>{tr('shell_return')}</a>
     </div>
   );
 }
@@ -96,9 +107,10 @@ export function Workspace({me, onAccountChanged}: {me: Me; onAccountChanged: () 
   useEffect(() => {
     window.scrollTo(0, 0); // it may return a promise, which React would take for a cleanup
   }, [address.section, address.item]);
-  useWakefulTab();
+  useRingWatch(me.person, link);
+  useOutcomesOf(me.name, link);
   return (
-    <>
+    <LinkContext.Provider value={link}>
       <button type="button" className="skip" onClick={() => main.current?.focus()}>
         {tr('shell_skip')}
       </button>
@@ -136,6 +148,6 @@ export function Workspace({me, onAccountChanged}: {me: Me; onAccountChanged: () 
         )}
         {role && !isHome && !section && <Empty icon="alert" title={tr('shell_no_page')} />}
       </main>
-    </>
+    </LinkContext.Provider>
   );
 }

@@ -70,6 +70,9 @@ export function lateHospitalWait({waits = []}: Row, now: number) {
   );
 }
 
+/** The `seen` of a command that settles results. 0 would also cover a first one that is not on screen yet. */
+export const seenResults = (shown: Row) => ({seen: shown.result_index || 1});
+
 /** 0: none is pending. */
 export const newestInstruction = (row: Row) => pendingInstructions(row).pop()?.number ?? 0;
 

@@ -58,7 +58,7 @@ export function useWaitChimes(link: Link, exams: Row[]) {
     chimeUnlessRecent();
   });
   const shown = chiming.find(({key}) => key === newest);
-  useAlarm(shown ? waitText(shown.name) : '', '', newest, shown && {exam: shown.exam, patient: shown.exam});
+  useAlarm(shown ? waitText(shown.name) : '', '', newest, shown && {exam: shown.exam});
   const loud = locked?.find(({alert}) => alert === 'alarm') ?? locked?.find(({alert}) => alert === 'ring');
   useAlarm(loud ? waitText(loud.wait) : '', loud?.alert === 'alarm' ? 'p0' : 'p1');
 }

@@ -18,12 +18,6 @@ import {CriticalLine} from './critical_line';
 
 addTexts({
   say_title: ['À dire au téléphone', 'To say on the phone'],
-  say_cancelled: ['L’examen a été annulé depuis.', 'The exam has been cancelled since.'],
-  say_started: ['L’examen a déjà commencé.', 'The scan has already started.'],
-  say_scanned: [
-    'L’examen est déjà réalisé : demandez ce qui a été fait, et injecté.',
-    'The scan is already done: ask what was performed, and injected.',
-  ],
   say_newer: [
     'Une nouvelle consigne est arrivée. Elle n’est pas dans cet appel, et restera à transmettre.',
     'A new instruction has arrived. It is not part of this call, and will still have to be passed on.',
@@ -62,17 +56,9 @@ export function InjectionWarning({row}: {row: Row}) {
   );
 }
 
-/** What has become of the exam since an instruction to its technologist; empty if nothing. */
-function overtakenKey(row: Row, items: CallItem[]) {
-  if (!items.some(({to, kind}) => to === 'technologist' && kind !== 'message')) return '';
-  if (row.state === 'CANCELLED') return 'say_cancelled';
-  if (row.state === 'ACQUIRING') return row.ready_at ? '' : 'say_started';
-  return row.ready_at && row.state !== 'HELD' ? 'say_scanned' : '';
-}
-
 export function CallScript({row, say = [], phone}: {row: Row; say?: CallItem[]; phone?: string}) {
   if (say.length === 0) return null;
-  const overtaken = overtakenKey(row, say);
+  const overtaken = say.some(({to, kind}) => to === 'technologist' && kind !== 'message') && row.call_warning;
   return (
     <div className="call-script" data-region="say">
       <p className="soft">
@@ -82,7 +68,7 @@ export function CallScript({row, say = [], phone}: {row: Row; say?: CallItem[]; 
       {say.map((item, index) => (
         <ItemText key={index} item={item} />
       ))}
-      {overtaken && <p className="warn">{tr(overtaken)}</p>}
+      {overtaken && <p className="warn">{tr('code_' + overtaken)}</p>}
     </div>
   );
 }

@@ -3,6 +3,7 @@
 import {useEffect, useState} from 'react';
 
 import {Icon} from '../design/icons';
+import {Named} from '../design/named';
 
 export function useConfirmation(shownMs = 12000): [string, (text: string) => void] {
   // An object, so that the same text twice starts the timer again.
@@ -15,11 +16,12 @@ export function useConfirmation(shownMs = 12000): [string, (text: string) => voi
   return [shown.text, (text) => setShown({text})];
 }
 
-export function Confirmation({text}: {text: string}) {
+/** @param props lacksName: the text has only the exam's number. */
+export function Confirmation({text, lacksName}: {text: string; lacksName?: boolean}) {
   return (
     <p className="confirmation" role="status">
       {text && <Icon name="check" />}
-      {text}
+      {text && lacksName ? <Named text={text} /> : text}
     </p>
   );
 }

@@ -47,7 +47,8 @@ class Notices:
         while not self._link.end:
             with contextlib.suppress(*NETWORK_ERRORS):
                 reply = self._link.board.call("GET", "key-expiry")[1]
-                before, warning = warning, reply.get("warning", warning)
+                rights = [row["what"] for row in reply.get("expiries", [])]
+                before, warning = warning, " ".join([reply.get("warning", warning), *rights]).strip()
                 if warning not in ("", before):
                     self._add("KeyExpiring", "notice", warning, {})
             with self._link.changed:

@@ -42,6 +42,8 @@ struct ImportOptions {
   /// Empty: the files decide.
   std::vector<std::string> centres = {}, blocks = {};
   bool is_offline = false;  ///< into a directory file, for which no level applies
+
+  bool room_drops_shifts() const { return !is_offline && level >= Level{12}; }
 };
 
 struct Change {
@@ -82,6 +84,8 @@ struct ImportPlan {
   std::vector<sheets::Problem> removal_warnings, gaps;       ///< the preview's first warnings
   std::map<LocalTime, std::vector<CalendarEntry>> calendar;  ///< the days of whole weeks
   std::vector<BlockAccount> blocks;                          ///< also if there are problems
+  /// Finished shifts that `directory` lacks, because the room drops them by itself.
+  std::vector<Shift> expired;
 
   bool has_effect() const;
 };

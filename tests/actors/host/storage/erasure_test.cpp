@@ -217,6 +217,22 @@ TEST_F(Erasing, ADamagedRecordDelaysCompletionUntilItsBlankIsFetched) {
   expect_everywhere("ERASED", "KEPT");
 }
 
+TEST_F(Erasing, NewLeadersAddNoErasureAndNoExamOutlastsItsPeriodByMoreThanADay) {
+  keep_for(2);
+  std::vector<LogIndex> closings;
+  int erasures = 0;
+  for (std::size_t step = 0; step < 30; ++step) {
+    closed("ANY");
+    closings.push_back(c_.host(c_.leader()).room().applied());
+    const LogIndex before = forgotten().through;
+    pass(5_h);
+    c_.run(30_s);
+    erasures += forgotten().through != before;
+    if (step >= 15) EXPECT_GT(forgotten().through, closings[step - 15]) << step;
+  }
+  EXPECT_LE(erasures, 5);
+}
+
 TEST_F(Erasing, NothingExpiresUntilAPeriodIsSetAndThenOnlyWhatIsOlder) {
   closed("ERASED");
   pass(24_h * 20);

@@ -111,6 +111,7 @@ std::string reading_of(const LexiconRow& row) {
 TEST(LexiconExamples, EachIsReadAsItsRowSays) {
   ASSERT_FALSE(clinical::lexicon().rows().empty());
   for (const LexiconRow& row : clinical::lexicon().rows()) {
+    if (row.meaning.starts_with("pathway")) continue;  // run by workflow/protocols_test.cpp
     EXPECT_EQ(reading_of(row), row.reading) << "line " << row.line << ": " << row.example;
   }
 }

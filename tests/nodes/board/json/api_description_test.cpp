@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "nodes/board/json/spelling.hpp"
+#include "messages/support/misspelling.hpp"
 
 namespace vigie::board {
 namespace {
@@ -41,13 +41,15 @@ TEST(Spelling, ATypingErrorIsAMisspellingAndAnotherWordIsNot) {
                                                        {"sexe", "sex"},
                                                        {"allergies", "allergy"},
                                                        {"ID", "id"}};
-  for (const auto& [typed, known] : slips) EXPECT_TRUE(is_misspelling(typed, known)) << typed;
+  for (const auto& [typed, known] : slips)
+    EXPECT_TRUE(support::is_misspelling(typed, known)) << typed;
   const std::pair<const char*, const char*> others[] = {{"ip", "id"},
                                                         {"date", "name"},
                                                         {"order_ref", "order"},
                                                         {"patient_class", "patient"},
                                                         {"", "side"}};
-  for (const auto& [typed, known] : others) EXPECT_FALSE(is_misspelling(typed, known)) << typed;
+  for (const auto& [typed, known] : others)
+    EXPECT_FALSE(support::is_misspelling(typed, known)) << typed;
 }
 
 TEST(ApiDescription, TheLongestPathDecidesWhichParametersAreKnown) {

@@ -67,7 +67,8 @@ TEST_F(InJson, AnExamIsNamedInEveryCommandAlike) {
   for (const char* command : {"claim", "resume", "ack_critical", "acquisition_started"}) {
     EXPECT_EQ(error_for(command, {{"exam", number}}), "taken") << command;
   }
-  const auto critical = words.command("ack_critical", {{"exam", number}});
+  const auto critical = words.command("ack_critical", {{"exam", number}, {"seen", 41}});
+  EXPECT_EQ(std::get<AckCritical>(*critical).seen, LogIndex{41});
   EXPECT_EQ(std::get<AckCritical>(*critical).exam.id, exam);
   const auto by_order = words.command(
       "ack_critical", {{"exam", {{"legal_entity", 3}, {"authority", "GAP"}, {"number", "A1"}}}});

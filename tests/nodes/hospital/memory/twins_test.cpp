@@ -193,6 +193,17 @@ TEST_F(TwinCases, AnOrderKeepsItsTaskUntilEverySimilarCallHasAnotherOrder) {
   EXPECT_EQ(tasks(), 0);
 }
 
+TEST_F(TwinCases, OnlyANumberOrAFullIdentityIsMoreThanAResemblance) {
+  for (const Way way : {Way::phone, Way::phone_with_name, Way::phone_unnamed}) {
+    TwinRooms rooms;
+    rooms.cut();
+    rooms.enter(rooms.shared, rooms.request(way));
+    const ExamId order = rooms.enter(rooms.shared, rooms.request(Way::written));
+    EXPECT_EQ(rooms.tasks(), 1);
+    EXPECT_EQ(rooms.shared.exam(order).has_only_similar_twins, way == Way::phone_unnamed);
+  }
+}
+
 TEST_F(TwinCases, TheNameOutweighsAMisheardNumberAndSide) {
   Request call = request(Way::phone), order = request(Way::written);
   call.patient_key = {9, 9};

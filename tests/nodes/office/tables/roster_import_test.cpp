@@ -295,6 +295,24 @@ TEST(RosterImport, AFullRosterDropsItsOldestFinishedShifts) {
                   {"0: 8199 shifts after the import"});
 }
 
+TEST(RosterImport, FromLevel12ASiteLeadLeavesOtherCentresOldShiftsToTheRoom) {
+  Directory full = imported(staffed(), sample("roster.csv"), into_roster);
+  for (UtcTime from = new_year_2027 - 24_h * 365; full.roster.size() < limits::roster_count;
+       from = from + 1_h)
+    full.roster.push_back({PersonId{1}, SiteId{2}, from, from + 1_h});
+  ASSERT_TRUE(sort_roster(full));
+  ImportOptions lead = into_roster;
+  lead.level = Level{12};
+  lead.role = Role::site_lead;
+  lead.own_centre = SiteId{1};
+  const ImportPlan plan =
+      plan_of(full, sample("roster.csv") + "29/03/2027;18h;8h;Radiologue neuro;;lyon\n", lead);
+  ASSERT_EQ(texts_of(plan.problems), Texts{});
+  const auto change = std::get<PublishRoster>(import_command(full, plan, lead.role));
+  EXPECT_EQ(change.added.size(), 1u);
+  EXPECT_TRUE(change.removed.empty());
+}
+
 TEST(RosterExport, AnyRosterAroundAClockChangeIsReadBackExactly) {
   for (unsigned seed = 0; seed < 40; ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));

@@ -70,6 +70,20 @@ void hold_protocol(Context& ctx, Exam& exam) {
 
 }  // namespace
 
+namespace {
+
+/// For a change without a patient number: whether the exam goes to the chart that its INS names.
+bool goes_to_ins_chart(const Request& request, const identity::Patient& now,
+                       const std::string& former_ins, bool is_move) {
+  if (now.ins.empty() || !now.who.ipp.empty()) return false;
+  if (!request.patient_key) return now.ins != former_ins;
+  // An order that only leaves out the patient number stays in its chart; an ADT message removes it.
+  if (request.sealed.find("\nid.by_record=") != std::string::npos) return true;
+  return is_move && now.ins != former_ins;
+}
+
+}  // namespace
+
 void change_chart(Context& ctx, Exam& exam, const PatientKey& patient, const Assessment& change,
                   const std::string& former_payload) {
   if (!levels::delivers_every_message(ctx.level())) {
@@ -81,11 +95,7 @@ void change_chart(Context& ctx, Exam& exam, const PatientKey& patient, const Ass
   if (patient && patient == request.patient_key) return;
   const identity::Patient now = identity::patient_of({}, request.sealed);
   const std::string ins = chart_ins(former_payload);
-  // An order that only leaves out the patient number stays in its chart; an ADT message removes it.
-  const bool is_by_adt = request.sealed.find("\nid.by_record=") != std::string::npos;
-  const bool goes_to_ins =
-      request.patient_key ? is_by_adt || (is_move && now.ins != ins) : now.ins != ins;
-  if (!patient && (now.ins.empty() || !now.who.ipp.empty() || !goes_to_ins)) return;
+  if (!patient && !goes_to_ins_chart(request, now, ins, is_move)) return;
   if (request.patient_key || (!ins.empty() && ins != now.ins))
     leave_chart(ctx, exam, former_payload);
   ctx.state.set_patient(exam.id, patient);

@@ -121,13 +121,15 @@ void resume_resend(Context& ctx, Exam& exam) {
 }
 
 bool is_document_filed(const Exam& exam) {
-  const auto is_filed = [&exam, first = first_to_file(exam)](const Delivery& one) {
-    return one.state == DeliveryState::acked && !one.is_notice() && one.version >= first &&
-           !is_in_wrong_chart(exam, one);
-  };
-  return is_final(exam.state) && std::ranges::any_of(exam.deliveries, is_filed) &&
-         !has(exam.flags, ExamFlag::goes_preliminary) && exam.request.patient_key &&
-         exam.request.age_class != AgeClass::unknown;
+  if (!is_final(exam.state) || has(exam.flags, ExamFlag::goes_preliminary)) return false;
+  // A hospital cannot file a document without the patient's number and birth date.
+  if (!exam.request.patient_key || exam.request.age_class == AgeClass::unknown) return false;
+  return std::ranges::any_of(exam.deliveries,
+                             [&exam, first = first_to_file(exam)](const Delivery& one) {
+                               if (one.state != DeliveryState::acked || one.is_notice())
+                                 return false;
+                               return one.version >= first && !is_in_wrong_chart(exam, one);
+                             });
 }
 
 void resend_for_filing(Context& ctx, Exam& exam, bool was_filed, const char* reason) {

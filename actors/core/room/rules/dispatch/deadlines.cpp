@@ -12,6 +12,7 @@
 #include "actors/core/room/rules/notices.hpp"
 #include "actors/core/room/rules/reports.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
+#include "messages/types/protocol/request_rank.hpp"
 
 namespace vigie::room {
 namespace {
@@ -41,7 +42,8 @@ bool is_acked(const Exam& exam) {
 }
 
 FedTime regulation_due(const Exam& exam) {
-  if (exam.reminders == 0) return exam.state_since + (exam.urgency == Urgency::p0 ? 30_s : 2_min);
+  if (exam.reminders == 0)
+    return exam.state_since + (waiting_urgency(exam) == Urgency::p0 ? 30_s : 2_min);
   return exam.reminders == 1 ? exam.state_since + 5_min : FedTime{};
 }
 

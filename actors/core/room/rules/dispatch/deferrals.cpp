@@ -5,20 +5,9 @@
 #include <string>
 
 #include "actors/core/room/rules/context.hpp"
+#include "actors/core/room/rules/reports.hpp"
 
 namespace vigie::room {
-namespace {
-
-bool has_unseen_critical(const Exam& exam) {
-  const auto is_unsent = [](const Report& text) {
-    return !text.critical.empty() && !text.settled && !text.version &&
-           text.kind != ReportKind::preliminary;
-  };
-  return has(exam.flags, ExamFlag::critical) || std::ranges::any_of(exam.held_texts, is_unsent) ||
-         std::ranges::any_of(exam.reports, is_unsent);
-}
-
-}  // namespace
 
 std::uint32_t deferral_minutes_max(const Exam& exam) {
   constexpr std::array<std::uint32_t, urgency_count> by_urgency = {30, 60, 240, 1440};

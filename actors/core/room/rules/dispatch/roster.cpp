@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <functional>
 #include <set>
+#include <utility>
 
 #include "actors/core/room/rules/context.hpp"
 
@@ -65,6 +66,24 @@ void drop_undone_swaps(Directory& directory) {
   directory.swaps.assign(kept.rbegin(), kept.rend());
 }
 
+void trim_roster(const Context& ctx, Directory& directory, std::size_t spare) {
+  if (!levels::drops_finished_shifts(ctx.level())) return;
+  drop_finished_shifts(directory.roster, ctx.utc(), spare);
+  const UtcTime oldest = ctx.utc() - 24_h * limits::finished_shifts_days;
+  std::erase_if(directory.swaps, [&](const RosterSwap& swap) {
+    return std::max(swap.before.until, swap.after.until) < oldest;
+  });
+}
+
+void trim_crowded_roster(Context& ctx) {
+  const std::size_t size = ctx.directory().roster.size();
+  if (size + limits::published_shifts_count <= limits::roster_count) return;
+  Directory directory = ctx.directory();
+  trim_roster(ctx, directory);
+  ++directory.version;
+  take_directory(ctx, std::move(directory));
+}
+
 Answer on_publish_roster(Context& ctx, const PublishRoster& command) {
   const Directory& live = ctx.directory();
   if (command.version != live.version) {
@@ -92,6 +111,12 @@ Answer on_publish_roster(Context& ctx, const PublishRoster& command) {
     }
   }
   if (!is_allowed) return refuse(Errc::unauthorised, Why::another_centre);
+  if (levels::drops_finished_shifts(ctx.level())) {  // a wrong date must not pass as an old one
+    std::vector<Shift> all = std::exchange(directory.roster, command.added);
+    if (const auto valid = sort_roster(directory); !valid) return refuse(valid.error());
+    directory.roster = std::move(all);
+  }
+  trim_roster(ctx, directory);
   if (const auto sorted = sort_roster(directory); !sorted) return refuse(sorted.error());
   drop_undone_swaps(directory);
   ++directory.version;
@@ -106,6 +131,7 @@ Answer on_set_shift(Context& ctx, const SetShift& command) {
     return refuse(Errc::unauthorised, Why::another_centre);
   }
   Directory directory = ctx.directory();
+  if (!command.before.person) trim_roster(ctx, directory, 1);
   if (const auto done = change_roster(directory, command.before, command.after); !done) {
     return refuse(done.error());
   }

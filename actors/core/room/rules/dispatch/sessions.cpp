@@ -5,15 +5,10 @@
 #include "actors/core/room/reader_sessions.hpp"
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
+#include "messages/types/protocol/session_roles.hpp"
 
 namespace vigie::room {
 namespace {
-
-/// Roles of which a person has one session at a time: a new login takes the old one over.
-bool one_at_a_time(Role role) {
-  return role == Role::reader || role == Role::regulator || role == Role::assistant ||
-         role == Role::duty_head || role == Role::site_lead;
-}
 
 /// Whose session this key may open.
 Result<PersonId> person_for(const Context& ctx, const Attach& command) {
@@ -219,7 +214,8 @@ Answer on_attach(Context& ctx, const Attach& command) {
     return refuse(Errc::bad_value, Why::session_numbers);
   }
   const Session* known = ctx.state.sessions().find(command.session);
-  if (!known && one_at_a_time(command.role)) known = ctx.state.session_of(*person, command.role);
+  if (!known && has_single_session(command.role))
+    known = ctx.state.session_of(*person, command.role);
   if (known) {
     if (known->person != *person || known->role != command.role) return refuse(Errc::unauthorised);
     if (is_repeated(ctx, command, *known)) return attached(*known, true);

@@ -211,6 +211,7 @@ Answer on_set_urgency(Context& ctx, const SetUrgency& command) {
   note(ctx, exam, EventKind::urgency_set, command.reason);
   if (levels::notifies_urgency_changes(ctx.level()))
     set_flag(exam, ExamFlag::urgency_lowered, is_capped);
+  if (!is_hospital(ctx.role) && wanted > exam.urgency) exam.vital_cue = VitalCue::none;
   if (!is_same) change_urgency(ctx, exam, wanted);
   Event& event = record(ctx, exam, EventKind::urgency_set, std::string(name_of(wanted)));
   event.card = card_of(exam);
@@ -420,10 +421,15 @@ Answer on_bypass(Context& ctx, const Bypass& command) {
   if (!exam.group) set_flag(exam, ExamFlag::exceptional, true);
   close_task(ctx, exam, TaskKind::call_technologist);
   close_task(ctx, exam, TaskKind::find_patient);
+  // T68: no regulator will set the urgency.
+  const bool rises = pending_cue(exam) == VitalCue::procedure && exam.urgency != Urgency::p0;
+  if (rises) change_urgency(ctx, exam, Urgency::p0);
   note(ctx, exam, EventKind::exam_bypassed, command.reason);
   record(ctx, exam, EventKind::exam_bypassed).card = card_of(exam);
   mark_shown(exam);
   make_ready(ctx, exam);
+  // For an exam that is still in regulation, this event would ring the regulators.
+  if (rises) record(ctx, exam, EventKind::urgency_set, "p0").card = card_of(exam);
   return done(exam);
 }
 

@@ -194,6 +194,8 @@ Refusal check(const Attempt& ctx, const CloseTask& command) {
 Answer on_close_task(Context& ctx, const CloseTask& command) {
   Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   note(ctx, exam, EventKind::task_closed, command.reason);
+  if (command.task == TaskKind::critical_result && !settle_shown_marks(ctx, exam, command.seen))
+    return repeat_newer_mark(ctx, exam);
   if (command.task == TaskKind::study_identity || command.task == TaskKind::study_offered) {
     reject_candidates(ctx, exam, command.task);
   }

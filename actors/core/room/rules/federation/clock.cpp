@@ -10,7 +10,6 @@
 namespace vigie::room {
 namespace {
 
-constexpr std::size_t clock_steps_max = 256;
 constexpr Millis clock_change_max = 24_h * 365 * 10'000;
 
 /// A key that was rotated between the two wrong dates would otherwise not be valid until then.
@@ -32,7 +31,7 @@ Answer step_clock(Context& ctx, const ClockCorrection& command) {
   Scalars& scalars = ctx.state.edit_scalars();
   const Millis change = command.offset_change;
   if (command.offset_before != scalars.utc_offset) return refuse(Errc::stale);
-  if (scalars.clock_steps.size() == clock_steps_max) return refuse(Errc::limit_reached);
+  if (scalars.clock_steps.size() == limits::clock_steps_count) return refuse(Errc::limit_reached);
   const bool is_bounded = change > 0_ms - clock_change_max && change < clock_change_max;
   if (!is_bounded || command.since < FedTime{}) return refuse(Errc::bad_value);
   const FedTime since = std::min(command.since, ctx.at);
@@ -42,6 +41,7 @@ Answer step_clock(Context& ctx, const ClockCorrection& command) {
   scalars.roster_seen = std::min(scalars.roster_seen, ctx.utc());
   announce(ctx, EventKind::clock_corrected, std::to_string(change.value / 1000) + " s");
   redate_rotated_keys(ctx, wrong_from, wrong_until, change);
+  ctx.concerns_all_exams |= levels::knows_idle_exams(ctx.level());  // some may no longer be idle
   give_to_free(ctx);  // other shifts and privileges are in force now
   return {};
 }

@@ -1,4 +1,5 @@
 #include "actors/core/room/rules/lost_centres.hpp"
+#include "actors/core/room/idle.hpp"
 
 #include <algorithm>
 
@@ -72,6 +73,9 @@ bool is_stranded(const State& state, const Exam& exam) {
 void update_phone_task(Context& ctx, const Exam& found) {
   const bool is_needed = is_stranded(ctx.state, found);
   if (is_needed == has(found.flags, ExamFlag::centre_lost)) return;
+  if (is_needed && levels::knows_idle_exams(ctx.level()) &&
+      idle_since(ctx.state, ctx.directory(), found, ctx.at))
+    return;
   Exam& exam = ctx.state.edit_exam(found.id);
   set_flag(exam, ExamFlag::centre_lost, is_needed);
   if (is_needed) {

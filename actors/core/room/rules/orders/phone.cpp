@@ -58,6 +58,7 @@ void take_urgency(Context& ctx, Exam& exam, const Exam& order) {
   Request& r = exam.request;
   add_all(r.priors, order.request.priors, limits::priors_count);
   r.asked = std::min(r.asked, order.request.asked);
+  exam.vital_cue = std::max(exam.vital_cue, order.vital_cue);
   if (order.urgency < exam.urgency && !is_final(exam.state)) {
     change_urgency(ctx, exam, order.urgency);
   }
@@ -205,6 +206,7 @@ Answer on_link_order(Context& ctx, const LinkOrder& command) {
       checked_assessment(ctx, exam, (own ? *own : exam).request, command.assessment);
   if (own) {
     take_request(ctx, exam, own->request, true, assessment);
+    exam.vital_cue = std::max(exam.vital_cue, own->vital_cue);
     if (awaits_order && !command.sealed.empty()) exam.request.sealed = command.sealed;
     cancel_exam(ctx, ctx.state.edit_exam(own->id), std::string(joined_reason));
     written_order_arrived(ctx, exam);

@@ -104,7 +104,7 @@ void admit(Context& ctx, Exam& exam, const std::vector<TwinCandidate>& twins) {
     return ask_review_if_needed(ctx, exam);
   }
   if (protocol->skill != Skill::general) exam.skill = protocol->skill;
-  if (protocol->vital) exam.urgency = Urgency::p0;
+  if (protocol->vital || exam.vital_cue == VitalCue::procedure) exam.urgency = Urgency::p0;  // T68
   set_protocol(ctx, exam, *protocol);
   Event& event = record(ctx, exam, EventKind::protocol_assigned, protocol->code);
   if (levels::shows_standing_protocol(ctx.level())) event.card = card_of(exam);
@@ -167,6 +167,11 @@ void note_lowered(const Context& ctx, Exam& exam, Urgency asked) {
   }
 }
 
+void record_vital_cue(const Context& ctx, Exam& exam, const Assessment& assessment) {
+  if (assessment.sets_vital_cue && levels::keeps_vital_cue(ctx.level()))
+    exam.vital_cue = assessment.vital_cue;
+}
+
 ExamId create(Context& ctx, const Submit& command, std::size_t i, std::uint16_t generation,
               const Assessment& stated) {
   const Request& request = command.requests[i];
@@ -197,6 +202,7 @@ ExamId create(Context& ctx, const Submit& command, std::size_t i, std::uint16_t 
   const Assessment assessment = checked_assessment(ctx, exam, request, stated);
   if (assessment.impact == Impact::stop) exam.stops.unreviewed = assessment.concerns;
   record_hazards(ctx, exam, assessment);
+  record_vital_cue(ctx, exam, assessment);
   Exam& kept = ctx.state.insert_exam(std::move(exam));
   has(kept.flags, ExamFlag::announced) ? keep_announced(ctx, kept)
                                        : begin(ctx, kept, command.twins, i);
@@ -241,6 +247,7 @@ void amend_request(Context& ctx, Exam& exam, const Request& r, const Assessment&
                    bool has_looked = false, bool is_side_final = false) {
   const Assessment assessment = checked_assessment(ctx, exam, r, stated);
   record_hazards(ctx, exam, assessment);
+  record_vital_cue(ctx, exam, assessment);
   const bool applies_newest = levels::applies_newest_order(ctx.level());
   const bool before_protocol = stage_of(exam) < ExamState::protocolled;
   const Urgency asked = std::max(r.asked, Urgency::p1);

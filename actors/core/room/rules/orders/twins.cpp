@@ -210,7 +210,9 @@ bool was_suspected(const Context& ctx, const Exam& exam, ExamId twin) {
   return std::ranges::count(exam.notes, exam_number(ctx.directory(), twin), &Note::text) > 0;
 }
 
-void suspect_twin(Context& ctx, Exam& exam, ExamId twin) {
+void suspect_twin(Context& ctx, Exam& exam, ExamId twin, Likeness likeness) {
+  exam.has_only_similar_twins =
+      levels::grades_twins(ctx.level()) && likeness != Likeness::same && !has_likely_twin(exam);
   note(ctx, exam, EventKind::task_opened, exam_number(ctx.directory(), twin));
   open_task(ctx, exam, TaskKind::phoned_before, ctx.rules().task);
 }
@@ -256,9 +258,9 @@ bool report_twins(Context& ctx, Exam& exam, const std::vector<TwinCandidate>& tw
     if (was_suspected(ctx, exam, twin.exam)) continue;  // by its local room, or before a cut
     const Exam* other = ctx.state.exams().find(twin.exam);
     if (is_open(exam)) {
-      suspect_twin(ctx, exam, twin.exam);
+      suspect_twin(ctx, exam, twin.exam, twin.likeness);
     } else if (other && is_open(*other)) {
-      suspect_twin(ctx, ctx.state.edit_exam(twin.exam), exam.id);
+      suspect_twin(ctx, ctx.state.edit_exam(twin.exam), exam.id, twin.likeness);
     } else {
       open_conflict(ctx, exam,
                     "peut-être le même examen que " + exam_number(ctx.directory(), twin.exam) +
@@ -266,6 +268,18 @@ bool report_twins(Context& ctx, Exam& exam, const std::vector<TwinCandidate>& tw
     }
   }
   return !twins.empty() && twins.front().likeness == Likeness::same;
+}
+
+bool has_likely_twin(const Exam& exam) {
+  return has_task(exam, TaskKind::phoned_before) && !exam.has_only_similar_twins;
+}
+
+std::vector<std::string> suspected_twins(const Exam& exam) {
+  std::vector<std::string> numbers;
+  for (const Note& one : exam.notes) {
+    if (names_twin(one)) numbers.push_back(one.text);
+  }
+  return numbers;
 }
 
 void remember_for_twins(Context& ctx, const Exam& exam) {

@@ -57,24 +57,29 @@ Answer hold_until_reviewed(Context& ctx, Exam& exam, Report report) {
   return not_sent(exam, has_review ? Errc::wrong_state : Errc::limit_reached, {Why::awaits_review});
 }
 
+/// Whether this signature only repeats the text that waits for a colleague.
+bool waits_already(const Context& ctx, const Exam& exam, const Report& report) {
+  if (is_split(ctx.state, exam)) {
+    const RegionText* main = main_text(exam);
+    if (!is_submitted(exam) || !main) return false;
+    // After a change of the order, the same words confirm the text.
+    if (has_event(exam, EventKind::procedure_changed, main->text.index)) return false;
+    return main->text.kind == report.kind && is_same_text(main->text, report);
+  }
+  if (!levels::reviews_each_text(ctx.level()) || exam.state != ExamState::preliminary) return false;
+  const Report* before = preliminary_of(exam);
+  return before && is_same_text(*before, report);
+}
+
 Answer keep_until_read(Context& ctx, Exam& exam, Report report) {
   const bool has_reading = !is_in_hand(exam.state) || has_open_mandatory(ctx.state, exam) ||
                            require_reading(ctx, exam, Purpose::supervision);
   if (report.kind == ReportKind::late) return refuse(Errc::wrong_state, Why::reading_open);
-  const Report* before = preliminary_of(exam);
-  const bool fits = before || exam.reports.size() < limits::reports_per_exam;
+  const bool fits = preliminary_of(exam) || exam.reports.size() < limits::reports_per_exam;
   // The author of a forwarded text may not sign it again, so no later text may replace it.
   if (ctx.written || !is_in_hand(exam.state) || !fits)
     return keep_signature_as_late(ctx, exam, std::move(report));
-  const bool waits = levels::reviews_each_text(ctx.level()) &&
-                     exam.state == ExamState::preliminary && before &&
-                     is_same_text(*before, report);
-  const RegionText* main = main_text(exam);
-  const bool waits_as_region = is_submitted(exam) && main && main->text.kind == report.kind &&
-                               is_same_text(main->text, report) &&
-                               !has_event(exam, EventKind::procedure_changed, main->text.index);
-  if (is_split(ctx.state, exam) ? !waits_as_region : !waits)
-    keep_preliminary(ctx, exam, std::move(report));
+  if (!waits_already(ctx, exam, report)) keep_preliminary(ctx, exam, std::move(report));
   submit_report(ctx, exam);
   return not_sent(exam, has_reading ? Errc::wrong_state : Errc::limit_reached,
                   {Why::kept_preliminary});

@@ -49,7 +49,7 @@ Answer on_tell_result(Context& ctx, const TellResult& command) {
     close_task(ctx, exam, TaskKind::phone_preliminary);
   }
   if (settles && has(marked.flags, ExamFlag::critical)) {
-    is_all_told &= settle_phoned_marks(ctx, marked, command.seen);
+    is_all_told &= settle_shown_marks(ctx, marked, command.seen);
     if (is_all_told) settle_critical(ctx, marked);
   }
   Answer answer = done(exam);
@@ -79,10 +79,12 @@ Refusal check(const Attempt& ctx, const AckCritical&) {
   return {};
 }
 
-Answer on_ack_critical(Context& ctx, const AckCritical&) {
+Answer on_ack_critical(Context& ctx, const AckCritical& command) {
   Exam& exam = ctx.state.edit_exam(ctx.exam->id);
+  Exam& marked = ctx.state.edit_exam(marked_exam(ctx.state, *ctx.exam).id);
+  if (!settle_shown_marks(ctx, marked, command.seen)) return repeat_newer_mark(ctx, marked);
   if (exam.open_by && !exam.reports.back().critical.empty()) exam.open_by = {};
-  settle_critical(ctx, ctx.state.edit_exam(marked_exam(ctx.state, *ctx.exam).id));
+  settle_critical(ctx, marked);
   return done(exam);
 }
 

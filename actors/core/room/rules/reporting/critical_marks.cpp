@@ -10,6 +10,7 @@ namespace {
 
 constexpr std::string_view finding_separator = " ; ";
 constexpr std::size_t critical_marks_max = 16;
+constexpr Millis time_to_notice = 1_min;
 
 bool is_same_mark(const CriticalMark& one, const CriticalMark& other) {
   return one.finding == other.finding && one.text == other.text;
@@ -27,6 +28,15 @@ void list_unsettled_findings(Exam& exam) {
       add_finding(findings, finding);
   }
   if (!findings.empty()) exam.critical = std::move(findings);
+}
+
+bool was_shown(const Context& ctx, const CriticalMark& mark, const CriticalMark& oldest_open,
+               LogIndex seen) {
+  if (seen) return mark.index <= seen;
+  if (ctx.role == Role::reader) return mark.author == ctx.by;
+  if (mark.index == oldest_open.index || mark.finding == oldest_open.finding) return true;
+  // A client that does not state what it showed may be answering only the earlier finding.
+  return ctx.at >= mark.at + time_to_notice;
 }
 
 void add_mark(Context& ctx, Exam& exam, CriticalMark mark) {
@@ -93,13 +103,19 @@ void raise_mark(Context& ctx, Exam& reading, const Report& text, MarkedText as) 
   if (exam.reader != text.author) event.session = responsible_reader(ctx.state, exam);
 }
 
-bool settle_phoned_marks(const Context& ctx, Exam& exam, LogIndex seen) {
-  for (CriticalMark& mark : exam.critical_marks) {
-    const bool is_theirs = ctx.role != Role::reader || mark.author == ctx.by;
-    mark.is_settled |= seen ? mark.index <= seen : is_theirs;
-  }
+bool settle_shown_marks(const Context& ctx, Exam& exam, LogIndex seen) {
+  const auto oldest_open = std::ranges::find(exam.critical_marks, false, &CriticalMark::is_settled);
+  for (auto mark = oldest_open; mark != exam.critical_marks.end(); ++mark)
+    mark->is_settled |= was_shown(ctx, *mark, *oldest_open, seen);
   list_unsettled_findings(exam);
   return std::ranges::all_of(exam.critical_marks, &CriticalMark::is_settled);
+}
+
+Answer repeat_newer_mark(Context& ctx, Exam& exam) {
+  record(ctx, exam, EventKind::critical_raised);
+  Answer answer = done(*ctx.exam);
+  explain(answer, Why::newer_result);
+  return answer;
 }
 
 void join_marks(Context& ctx, Exam& exam, const Exam& local) {

@@ -202,6 +202,10 @@ Refusal check(const Attempt& ctx, const ReviseReport& command) {
   });
   if (std::cmp_greater_equal(waiting, held_texts_max) && command.kind != ReportKind::withdrawal)
     return refuse(Errc::limit_reached);
+  // One withdrawal may exceed the bound, so that a wrong report does not have to stand.
+  const bool withdraws =
+      command.kind == ReportKind::withdrawal && exam.reports.size() <= limits::reports_per_exam;
+  if (withdraws && levels::continues_when_full(ctx.level())) return {};
   return has_space_for_text(exam) ? Refusal{} : refuse(Errc::limit_reached);
 }
 

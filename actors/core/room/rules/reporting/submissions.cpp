@@ -48,7 +48,7 @@ void return_to_author(Context& ctx, Exam& exam) {
 }
 
 bool must_sign_again(const Exam& exam) {
-  if (exam.submission.needs_author) return true;
+  if (exam.submission.author_step == AuthorStep::sign_again) return true;
   // Only regions complete a report without its author.
   const RegionText* main = main_text(exam);
   if (!main || main->text.kind == ReportKind::preliminary) return true;
@@ -83,7 +83,7 @@ void submit_report(Context& ctx, Exam& exam) {
   if (is_submitted(exam)) {
     exam.submission = {ctx.index};
   } else if (accepts_at_once(ctx.state, exam)) {
-    exam.submission.needs_author = true;  // to ask for another exam
+    exam.submission.author_step = AuthorStep::ask_for_exam;
   } else {
     free_author(ctx, exam, ctx.index);
   }
@@ -91,7 +91,8 @@ void submit_report(Context& ctx, Exam& exam) {
 
 void submit_on_request(Context& ctx, const Session& reader) {
   const Exam* exam = ctx.state.exams().find(reader.exam);
-  if (!exam || !exam->submission.needs_author || !awaits_colleague(ctx, *exam)) return;
+  if (!exam || exam->submission.author_step != AuthorStep::ask_for_exam) return;
+  if (!awaits_colleague(ctx, *exam)) return;
   const RegionText* main = main_text(*exam);
   free_author(ctx, ctx.state.edit_exam(exam->id), main ? main->text.index : ctx.index);
 }
@@ -136,7 +137,8 @@ void require_author(Context& ctx, const Exam& child) {
   const Exam* parent = child.is_mandatory ? ctx.state.exams().find(child.parent) : nullptr;
   if (!parent || parent->submission == Submission{}) return;
   // A reader who has not been freed yet must sign again first.
-  ctx.state.edit_exam(parent->id).submission.needs_author = is_submitted(*parent);
+  ctx.state.edit_exam(parent->id).submission.author_step =
+      is_submitted(*parent) ? AuthorStep::sign_again : AuthorStep::none;
 }
 
 Refusal check_repeated_signature(const Attempt& ctx, const Exam& exam, const Sign& command) {

@@ -91,16 +91,19 @@ bool needs_supervision(const State& state, const Exam& exam, PersonId signer,
       is_open(exam) && std::ranges::any_of(exam.regions, &RegionText::awaits_review);
   if (!has_unreviewed_region && !is_supervised(state, exam, signer)) return false;
   const bool is_per_text = levels::reviews_each_text(state.scalars().level);
-  if (!is_per_text &&
-      (exam.parent || is_final(exam.state) || exam.children.size() >= limits::children_count))
-    return false;
+  if (!is_per_text) {
+    // Below level 11 only an exam's first report is reviewed, and only if a child exam fits.
+    if (exam.parent || is_final(exam.state)) return false;
+    if (exam.children.size() >= limits::children_count) return false;
+  }
   // These two decide what the hospital receives, and cannot have a review of their own.
   if (exam.parent)
     return exam.purpose == Purpose::supervision || exam.purpose == Purpose::replacement;
   return std::ranges::none_of(exam.children, [&](ExamId id) {
     const Exam* child = state.exams().find(id);
-    return child && child->purpose == Purpose::supervision && is_final(child->state) &&
-           (!is_per_text || has_reviewed(state, *child, exam, report));
+    if (!child || child->purpose != Purpose::supervision) return false;
+    if (!is_final(child->state)) return false;
+    return !is_per_text || has_reviewed(state, *child, exam, report);
   });
 }
 

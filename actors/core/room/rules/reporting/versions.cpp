@@ -94,6 +94,15 @@ bool is_withdrawn(const Exam& exam) {
   return newest != exam.reports.rend() && newest->kind == ReportKind::withdrawal;
 }
 
+bool has_unseen_critical(const Exam& exam) {
+  const auto is_unsent = [](const Report& text) {
+    return !text.critical.empty() && !text.settled && !text.version &&
+           text.kind != ReportKind::preliminary;
+  };
+  return has(exam.flags, ExamFlag::critical) || std::ranges::any_of(exam.held_texts, is_unsent) ||
+         std::ranges::any_of(exam.reports, is_unsent);
+}
+
 void raise_critical(Context& ctx, Exam& exam, const Report& report) {
   if (report.critical.empty()) return;
   if (levels::raises_every_mark(ctx.level())) {

@@ -1,12 +1,14 @@
 // Released levels are frozen: the same commands give the state, replies and events that the release
-// gave. The hashes up to level 10 come from the rules of 0.2.0, and those of level 11 from 0.3.0.
+// gave. The hashes up to level 10 come from the rules of 0.2.0, those of level 11 from 0.3.0,
+// and those of level 12 from 0.4.0.
 //
-// If a hash changes, put the changed rule behind a predicate of the open level (levels.hpp). If a
+// If a hash changes, put the changed rule behind a predicate of a new level (levels.hpp). If a
 // generator or night.hpp's directory must change, record the hashes again with the release's rules,
 // never with today's (tests/released/README.md). The test e2e/released reads both tables.
 #include <random>
 
 #include "tests/actors/core/room/night.hpp"
+#include "tests/actors/core/room/rules/frozen/level_12_scripts.hpp"
 #include "tests/actors/core/room/rules/frozen/random_histories.hpp"
 #include "tests/actors/core/room/rules/frozen/scripted_histories.hpp"
 
@@ -142,11 +144,9 @@ class FrozenNight {
 };
 
 TEST(FrozenLevels, AnyCommandHasTheResultThatItHadInTheRelease) {
-  const std::pair<Level, std::uint64_t> recorded[] = {{{1}, 14333392029564143858u},
-                                                      {{8}, 10740872101841125081u},
-                                                      {{9}, 2916716328934190854u},
-                                                      {{10}, 4724699239938987164u},
-                                                      {{11}, 2923525131311188960u}};
+  const std::pair<Level, std::uint64_t> recorded[] = {
+      {{1}, 14333392029564143858u}, {{8}, 10740872101841125081u}, {{9}, 2916716328934190854u},
+      {{10}, 4724699239938987164u}, {{11}, 2923525131311188960u}, {{12}, 8161226396675861229u}};
   for (const auto& [level, expected] : recorded) {
     std::uint64_t hash = 0;
     for (std::uint64_t seed = 1; seed <= 40; ++seed) hash = FrozenNight(level, seed).run(hash);
@@ -158,12 +158,15 @@ TEST(FrozenLevels, WholeHistoriesHaveTheResultsThatTheyHadInTheRelease) {
   const struct {
     Level level;
     std::uint64_t random, scripted;
-  } recorded[] = {{{11}, 6522495131973682197u, 2770103101899970241u}};
+  } recorded[] = {{{11}, 6522495131973682197u, 2770103101899970241u},
+                  {{12}, 5371905990331820365u, 12974460226304267576u}};
   for (const auto& [level, random, scripted] : recorded) {
     std::uint64_t hash = 0;
     for (std::uint64_t seed = 1; seed <= 300; ++seed) hash += frozen::random_history(level, seed);
     EXPECT_EQ(hash, random) << "level " << level.value;
-    EXPECT_EQ(frozen::scripted_histories(level), scripted) << "level " << level.value;
+    hash = frozen::scripted_histories(level);
+    if (level >= Level{12}) hash = frozen::level_12_scripts(level, hash);
+    EXPECT_EQ(hash, scripted) << "level " << level.value;
   }
 }
 

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import {vitalRequestState} from 'pages/hospital/exam_state';
+import {asNewRequest} from 'pages/exam/request_fields';
 import {additionOf, duplicateOf, missing, requestOf} from 'pages/hospital/form';
 import 'pages/hospital/labels';
 import {cutNeed, needsOf} from 'pages/hospital/needs';
@@ -83,7 +84,7 @@ test('a request for P0 is pending while its task is open, and declined afterward
 test('a limb needs its side, and a man gets no pregnancy', () => {
   const form = {name: 'A', kind: 'CT_limb', question: 'Chute', phone: '1', sex: 'M', pregnancy: 'oui'};
   assert.deepEqual([missing(form), missing({...form, side: 'left'})], [['le côté'], []]);
-  const {modality, region, pregnancy} = requestOf(form, {birth_date: ''}, '1');
+  const {modality, region, pregnancy} = requestOf(form, {birth_date: ''});
   assert.deepEqual([modality, region, pregnancy], ['CT', 'limb', '']);
 });
 
@@ -108,9 +109,11 @@ test('a text from a cut is news again when it becomes final, and needs action wh
 
 const filled = {id: '1', name: 'MARTIN', kind: 'CT_limb', side: 'left', phone: '04', allergy: 'iode'};
 
-test('a form keeps its request only for the same patient', () => {
-  const idOf = (changes, id = '1') => requestOf({...filled, ...changes}, {}, id).id;
-  assert.equal(idOf({allergy: 'latex'}), idOf({}));
+test('a form keeps its request only while its content is the same', () => {
+  const idOf = (changes, id = '1') => asNewRequest(requestOf({...filled, ...changes, id}, {})).id;
+  assert.equal(idOf({}), idOf({}));
+  assert.notEqual(idOf({kind: 'CT_head'}), idOf({}));
+  assert.notEqual(idOf({question: 'chute'}), idOf({}));
   assert.notEqual(idOf({name: 'MARTINE'}), idOf({}));
   assert.notEqual(idOf({}, '2'), idOf({}));
 });
@@ -135,4 +138,13 @@ test('a result that was read during a cut does not ring under its new number', (
 test('a result from across a cut warns of a change that its centre has missed', () => {
   const own = exam('A', 'READING', {timeline: [{event: 'ProcedureChanged'}]});
   assert.ok(cutNeed(signed('A', 'final'), [own], () => false).exam.reports[0].misses_change);
+});
+
+test('a finding that is in no report crosses a cut, unless the hospital already has it', () => {
+  const marks = [{finding: 'HSD', text: 'Hématome droit.', at: '2026-01-05T22:00:00Z', settled: false}];
+  const own = {exam: 'A', flags: [], tasks: [], reports: []};
+  const found = {...own, flags: ['critical'], critical_result: {marks}};
+  const isSeen = () => false;
+  assert.equal(cutNeed(found, [own], isSeen)?.kind, 'critical');
+  assert.equal(cutNeed(found, [found], isSeen), null);
 });

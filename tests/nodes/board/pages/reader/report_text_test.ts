@@ -15,6 +15,7 @@ import {
   withoutEmptyParts,
   type Edit,
 } from 'pages/reader/report_text';
+import {leftoversOf} from 'pages/reader/stock_sentences';
 
 const head = normalReportFor({protocol: 'CRANE-TDM v2', modality: 'CT', region: 'head'}) as NormalReport;
 const startOf = (normal: NormalReport) =>
@@ -62,11 +63,70 @@ test('after a finding, the normal text fills the empty parts and leaves the conc
     .replace('péricérébraux : ', 'péricérébraux : hématome sous-dural')
     .replace('sinus : ', 'sinus :\n- fracture du rocher');
   const text = applied(typed, normalEdit(typed, head));
-  assert.match(text, /- Parenchyme : pas d'hémorragie.*\n- Espaces péricérébraux : hématome sous-dural\n/);
-  assert.match(text, /libres\.\n- Os et sinus :\n- fracture du rocher\n\nCONCLUSION :\n$/);
+  assert.match(
+    text,
+    /- Parenchyme : pas d'autre anomalie\.\n- Espaces péricérébraux : hématome sous-dural\n/,
+  );
+  assert.match(text, /anomalie\.\n- Os et sinus :\n- fracture du rocher\n\nCONCLUSION :\n$/);
   assert.equal(normalEdit('Texte libre.', head), null);
   const concluded = start + 'Hématome.';
   assert.match(applied(concluded, normalEdit(concluded, head)), /CONCLUSION :\nHématome\.$/);
+});
+
+const finding = 'Collection de 4 cm, avec effet de masse.';
+
+/** What the findings state, apart from `finding`, the neutral words and the fields that the reader fills. */
+const otherStatements = (text: string) =>
+  text
+    .slice(text.indexOf('RÉSULTATS :'), text.indexOf('CONCLUSION :'))
+    .replace(finding, '')
+    .replace(/^RÉSULTATS :|^- .+? :|pas d'autre anomalie\.|(rachis |Appendice )?\[.*\]\./gm, '')
+    .trim();
+
+/** The text with the finding in each part in turn, above and below the parts, and in the conclusion. */
+function withFinding(text: string, {parts}: NormalReport) {
+  const lines = parts.map(([label]) => text.split('\n').find((one) => one.startsWith(`- ${label} :`)) ?? '');
+  return [
+    ...lines.map((line) => text.replace(line, `${line} ${finding}`)),
+    text.replace('RÉSULTATS :\n', `$&${finding}\n`),
+    text.replace('\nCONCLUSION', `\n${finding}\n$&`),
+    text + finding,
+  ];
+}
+
+test('wherever a finding is typed in any template, filling the rest denies nothing', () => {
+  for (const normal of normalReports) {
+    for (const typed of withFinding(startOf(normal), normal)) {
+      const text = applied(typed, normalEdit(typed, normal));
+      assert.equal(otherStatements(text), '');
+      assert.equal(withoutEmptyParts(text), text.trim());
+      assert.ok(text.includes(finding) && !text.includes(normal.conclusion));
+      assert.doesNotMatch(text, /exploré : pas/);
+      assert.equal(leftoversOf(text, normal, []), null);
+    }
+  }
+});
+
+test('wherever a finding is added to any normal report, its denials are offered for removal', () => {
+  for (const normal of normalReports) {
+    for (const typed of withFinding(normalText(normal), normal)) {
+      const text = leftoversOf(typed, normal, [])?.text ?? typed;
+      assert.equal(otherStatements(text), '');
+      assert.ok(text.includes(finding));
+    }
+  }
+});
+
+test('a filled field, a deletion and a personal template are no findings', () => {
+  for (const normal of normalReports) {
+    const text = normalText(normal)
+      .replace(/\[fin.*\]/, 'non vu')
+      .replace(/\[.*\]/, 'genou droit');
+    assert.equal(leftoversOf(text, normal, []), null);
+    assert.equal(leftoversOf(text.replace(/^- .*\n/m, ''), normal, []), null);
+    assert.equal(leftoversOf(text + ' Bien à vous.', normal, ['Bien à vous.']), null);
+    if (text.includes('non vu')) assert.ok(leftoversOf(text.replace('non vu', 'perforé'), normal, []));
+  }
 });
 
 test('only the empty parts of a template are left out of the signed text', () => {

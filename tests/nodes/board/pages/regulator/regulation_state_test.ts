@@ -37,6 +37,39 @@ test('a request that asks for P0 comes first, then urgency, then arrival', () =>
   );
 });
 
+test('a vital claim that another request pushes off the screen rings, and is the next to open', () => {
+  const state = opened(submitted('routine'), submitted('stroke', 'p0', 1), submitted('call', 'p1', 2));
+  const waiting = () => state.waiting().map((one) => one.exam);
+  state.apply([claimed('stroke', 'me'), claimed('call', 'me')], false);
+  state.choose('stroke');
+  assert.deepEqual([waiting(), [...state.alerting]], [['call', 'routine'], []]);
+  state.choose('call');
+  state.apply([{...claimed('stroke', 'hospital'), kind: 'RequestAmended'}], false);
+  assert.deepEqual([waiting(), [...state.alerting]], [['stroke', 'routine'], ['stroke']]);
+  state.choose('stroke');
+  state.leave('stroke');
+  assert.deepEqual([waiting(), [...state.alerting]], [['call', 'routine'], []]);
+});
+
+test('a stroke whose claim has lapsed goes on ringing when it is put away', () => {
+  const state = opened(submitted('stroke', 'p0'), claimed('stroke', 'me'));
+  state.apply([{...submitted('stroke', 'p0'), kind: 'RegulationReleased'}], false);
+  state.leave('stroke');
+  assert.deepEqual([...state.alerting], ['stroke']);
+});
+
+test('a resemblance is listed after every other task', () => {
+  const row = (exam, urgency, task) => ({exam, urgency, flags: [], tasks: [{due_at: at(0), ...task}]});
+  const {others} = arrangeTasks([
+    row('similar', 'p0', {task: 'phoned_before', alert: 'chime', only_similar: true}),
+    row('critical', 'p2', {task: 'critical_result', alert: 'notice'}),
+  ]);
+  assert.deepEqual(
+    others.map((one) => one.row.exam),
+    ['critical', 'similar'],
+  );
+});
+
 test('a request that moves up from a backlog rings only if it is vital', () => {
   const state = opened();
   const backlog = [submitted('routine'), submitted('vital', 'p0')];
@@ -44,6 +77,16 @@ test('a request that moves up from a backlog rings only if it is vital', () => {
   state.apply([...deferred, submitted('new')], false);
   assert.equal(state.requests.size, 3);
   assert.deepEqual([...state.alerting], ['vital', 'new']);
+});
+
+test('a silent request rings when a change moves it up, and a vital one when it returns to the queue', () => {
+  const state = opened(submitted('A', 'p1', 0, {rank: 2}), submitted('B'), submitted('C'));
+  const amended = (exam, card) => ({...submitted(exam, 'p2', 1, card), kind: 'RequestAmended'});
+  state.apply([amended('B', {rank: 1}), amended('C', {rank: 0, alert: 'alarm'})], false);
+  assert.equal(inState(state.requests, 'REQUESTED').map((one) => one.exam) + '', 'C,B,A');
+  assert.deepEqual([...state.alerting], ['B', 'C']);
+  state.apply([claimed('C', 'me'), {kind: 'RegulationReleased', state: 'REQUESTED', exam: 'C'}], false);
+  assert.ok(state.alerting.has('C'));
 });
 
 test('the length of a long queue is unknown until a list has counted it', () => {

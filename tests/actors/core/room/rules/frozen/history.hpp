@@ -24,7 +24,7 @@ struct Step {
 
 class History {
  public:
-  explicit History(std::uint64_t seed) : random_(seed) {}
+  History(Level tested, std::uint64_t seed) : level(tested), random_(seed) {}
 
   std::uint32_t below(std::size_t count) { return static_cast<std::uint32_t>(random_() % count); }
   bool one_in(std::size_t count) { return below(count) == 0; }
@@ -96,6 +96,7 @@ class History {
     ((hash = (hash ^ hash >> 32) * 1'000'003 + static_cast<std::uint64_t>(values)), ...);
   }
 
+  Level level;  ///< under test; the rooms may still be below it
   Room shared;
   std::optional<Room> local;
   bool is_local = false;  ///< commands go to the local room
@@ -114,6 +115,8 @@ class History {
     for (const Event& e : out.events) {
       mix(e.kind, e.exam.value, e.state, e.urgency, e.session.value, e.by.value, e.site.value,
           e.card ? e.card->state : ExamState::none);
+      if (level >= Level{12} && e.card)
+        mix(e.card->in_progress, e.card->vital_cue, e.text == "critical_analyte");
     }
     const Bits128 digest = room.digest();
     mix(digest.high, digest.low, room.next_due().value, out.shorter_leases.size());

@@ -1,8 +1,10 @@
-// Random histories (history.hpp). Between them they send every command that level 11 knows.
+// Random histories (history.hpp). Between them they send every command that their level knows.
 #pragma once
 
+#include "actors/core/room/idle.hpp"
 #include "tests/actors/core/room/rules/frozen/exam_steps.hpp"
 #include "tests/actors/core/room/rules/frozen/federation_steps.hpp"
+#include "tests/actors/core/room/rules/frozen/level_12_steps.hpp"
 #include "tests/actors/core/room/rules/frozen/local_steps.hpp"
 
 namespace vigie::room::test::frozen {
@@ -51,9 +53,25 @@ inline void pass_time(History& h) {
   h.send(a_node, Tick{h.one_in(4)});
 }
 
+/// A split or reviewed reading needs many steps, spread over the exam and all its children.
+inline void follow_family(History& h, ExamId id) {
+  for (std::uint32_t left = 20 + h.below(40); left > 0; --left) {
+    pass_time(h);
+    const Exam* found = h.state().exams().find(id);
+    if (found && !found->children.empty() && !h.one_in(3))
+      found = h.state().exams().find(h.item_of(found->children));
+    if (!found || (found->id == id && is_ended_unread(found->state))) return;
+    const auto step = h.one_in(4)
+                          ? h.one_of({take_level_12_step, settle_result, write_report, steer_exam})
+                          : read_together;
+    step(h, Exam(*found));
+  }
+}
+
 /// Several steps with one exam and its children. Staying with one exam and one subject reaches
 /// deeper states than uniform choices do.
 inline void follow_exam(History& h, ExamId id, Subject favourite) {
+  if (h.level >= Level{12} && h.one_in(6)) return follow_family(h, id);
   for (std::uint32_t left = 4 + h.below(20); left > 0; --left) {
     pass_time(h);
     const Exam* found = h.state().exams().find(id);
@@ -63,6 +81,8 @@ inline void follow_exam(History& h, ExamId id, Subject favourite) {
     const Exam exam = *found;
     if (h.below(5) < 2) {
       advance_exam(h, exam);
+    } else if (h.level >= Level{12} && h.one_in(4)) {
+      take_level_12_step(h, exam);
     } else {
       disturb(h, exam, h.one_of({favourite, Subject::work, h.up_to(Subject::administration)}));
     }
@@ -93,15 +113,24 @@ inline void found_federation(History& h) {
   h.send(p_head, TakeDuty{});
 }
 
+/// The rules ask whether an exam is idle only in rare cases, so the verdicts themselves are hashed.
+inline void judge_idle_exams(History& h) {
+  h.state().briefs().each([&](const ExamBrief& brief) {
+    for (const Millis later : {0_ms, 24_h * 6, 24_h * 7})
+      h.hash += static_cast<std::uint64_t>(idle_since(h.state(), brief, h.now + later).value);
+  });
+}
+
 /// Some histories begin at level 10, because raising the level is a rule too.
 inline std::uint64_t random_history(Level level, std::uint64_t seed) {
-  History h(seed);
+  History h(level, seed);
   found_federation(h);
   const Subject favourite = h.up_to(Subject::administration);
   const bool works_alone = h.one_in(3);
   const int upgrade_round = h.one_in(8) ? 8 : 0;
   for (int round = 0; round < 16; ++round) {
     if (round == upgrade_round) {
+      if (level >= Level{12} && round > 0) h.now = h.now + h.one_of({0_ms, 23_h, 24_h});
       h.send(a_node, SetLevel{level});
       h.send(a_node, any_links(h));
     }
@@ -110,6 +139,7 @@ inline std::uint64_t random_history(Level level, std::uint64_t seed) {
     follow_exam(h, id, favourite);
     if (h.local) return_exam(h, h.item_of(exam_ids(h.local->state())));
   }
+  if (level >= Level{12}) judge_idle_exams(h);
   return h.hash;
 }
 

@@ -235,19 +235,27 @@ inline constexpr std::array rare_cases = {fill_reports_and_children,
                                           interrupt_reading,
                                           compare_patients};
 
-inline std::uint64_t scripted_histories(Level level) {
+inline Directory directory_with_pacs() {
   Directory d = directory();
   std::ranges::find(d.establishments, timone, &Establishment::id)->images_from_pacs = true;
+  return d;
+}
+
+inline History run_script(void (*script)(History&), const Directory& d, Level level,
+                          std::uint64_t hash) {
+  History h(level, 1);
+  h.hash = hash;
+  h.send(a_node, ApplyDirectory{d});
+  h.send(a_node, SetLevel{level});
+  h.send(p_head, TakeDuty{});
+  script(h);
+  return h;
+}
+
+inline std::uint64_t scripted_histories(Level level) {
   std::uint64_t hash = 0;
-  for (const auto script : rare_cases) {
-    History h(1);
-    h.hash = hash;
-    h.send(a_node, ApplyDirectory{d});
-    h.send(a_node, SetLevel{level});
-    h.send(p_head, TakeDuty{});
-    script(h);
-    hash = h.hash;
-  }
+  for (const auto script : rare_cases)
+    hash = run_script(script, directory_with_pacs(), level, hash).hash;
   return hash;
 }
 

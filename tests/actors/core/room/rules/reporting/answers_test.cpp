@@ -46,6 +46,30 @@ TEST_F(Answered, ACallSettlesOnlyWhatTheCallerKnew) {
   EXPECT_FALSE(is_due(TaskKind::critical_result));
 }
 
+TEST_F(Answered, NoCommandSettlesAFindingThatArrivedJustBeforeIt) {
+  const auto settling = [&](LogIndex seen) {
+    return std::vector<Command>{
+        AckCritical{{exam, {}}, seen}, TellResult{exam, "doctor", "", seen},
+        CloseTask{exam, TaskKind::critical_result, "phoned", 0, false, seen}};
+  };
+  for (const bool states_seen : {true, false}) {
+    for (std::size_t way = 0; way < 3; ++way) {
+      start(anne);
+      ask(anne, Purpose::region);
+      sign(anne, exam, "haematoma", "HSD");
+      const LogIndex before = states_seen ? shown() : LogIndex{};
+      const ExamId region = take(lea);
+      night.wait(2_min);
+      sign(lea, region, "spleen", "RATE");
+      EXPECT_EQ(night.regulator().say(settling(before)[way]).reason.why, Why::newer_result);
+      EXPECT_EQ(night.exam(exam).critical, "RATE");
+      EXPECT_TRUE(is_due(TaskKind::critical_result));
+      night.regulator().say(settling(states_seen ? shown() : LogIndex{})[way]);
+      EXPECT_FALSE(is_due(TaskKind::critical_result));
+    }
+  }
+}
+
 TEST_F(Answered, AReviewWithANewCriticalFindingApprovesNothing) {
   for (const char* own_mark : {"", "C2"}) {
     start(bruno);

@@ -1,4 +1,4 @@
-#include "nodes/board/json/spelling.hpp"
+#include "messages/support/misspelling.hpp"
 
 #include <algorithm>
 #include <string>
@@ -6,13 +6,13 @@
 
 #include "messages/support/text.hpp"
 
-namespace vigie::board {
+namespace vigie::support {
 namespace {
 
 constexpr std::size_t edits_max = 3;
 
 std::string folded_name(std::string_view name) {
-  std::string out = support::lower_case(name);
+  std::string out = lower_case(name);
   std::erase_if(out, [](char c) { return c == '_' || c == '-'; });
   return out;
 }
@@ -47,4 +47,4 @@ bool is_misspelling(std::string_view typed, std::string_view known) {
   return edit_distance(a, b) <= allowed;
 }
 
-}  // namespace vigie::board
+}  // namespace vigie::support

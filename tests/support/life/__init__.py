@@ -1,0 +1,1 @@
+"""The life of a service, from its installation to its fifth year: `ops/check life`."""
