@@ -226,7 +226,7 @@ class Released(EndToEnd):
                       nodes.vigie("exam", "LYS-01E4", "--json", config=nodes.person(DUTY_HEAD)))
 
     def test_a_board_both_readers_search_and_audit_continue_with_their_folders_of_0_4_0(self) -> None:
-        nodes = self.unpack("7e1a0b92")
+        nodes = self.unpack("level-12")
         nodes.use_free_ports()
         nodes.serve()
         head, auditor = nodes.person(DUTY_HEAD), nodes.person(AUDITOR)
