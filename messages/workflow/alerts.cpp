@@ -278,8 +278,7 @@ Alert duty_wait_alert(const replies::ExamRow& exam, const replies::WaitRow& wait
   if (wait.stage == replies::WaitStage::pager) return Alert::alarm;
   if (wait.stage == replies::WaitStage::owner)
     return wait.asks == Role::duty_head ? Alert::notice : Alert::none;
-  const bool is_vital = exam.urgency == Urgency::p0 || exam.has(ExamFlag::urgency_lowered) ||
-                        std::ranges::count(exam.flags, flag_name(VitalCue::procedure)) > 0;
+  const bool is_vital = waiting_urgency(exam) == Urgency::p0 || exam.has(ExamFlag::urgency_lowered);
   const bool is_unattended = wait.wait == "regulator" || wait.wait == "reader";
   return is_vital && is_unattended ? Alert::alarm : Alert::chime;
 }
@@ -332,6 +331,11 @@ Alert EventAlerts::take(const Event& event) {
   return is_own ? silenced(alert) : alert;
 }
 
+Urgency waiting_urgency(const replies::ExamRow& exam) {
+  const bool is_vital = std::ranges::count(exam.flags, flag_name(VitalCue::procedure)) > 0;
+  return is_vital && exam.state != ExamState::held ? Urgency::p0 : exam.urgency;
+}
+
 /// The room announces a referral of late text (T56) directly before its task.
 bool EventAlerts::follows_referral(const Event& event) {
   const std::pair now(event.exam, event.index);
@@ -344,6 +348,7 @@ bool EventAlerts::answers_cancel_request(const Event& event) {
   if (event.kind == EventKind::cancel_asked) cancel_requests_.insert(event.exam);
   const bool is_given = event.kind == EventKind::exam_handed_over && event.text != "kept";
   const bool is_over = is_given || event.kind == EventKind::exam_cancelled ||
+                       event.kind == EventKind::exam_refused ||
                        event.kind == EventKind::cancel_refused;
   const bool was_requested = is_over && cancel_requests_.erase(event.exam) > 0;
   return event.kind == EventKind::cancel_refused || (was_requested && !is_given);

@@ -46,6 +46,9 @@ class EventAlerts {
   std::optional<std::pair<ExamId, LogIndex>> referral_, last_mark_;
 };
 
+/// P0 for a request that names a vital procedure and is not on hold (T68); else the row's urgency.
+Urgency waiting_urgency(const replies::ExamRow& exam);
+
 /// For an open task of an exam of that urgency.
 Alert task_alert(TaskKind task, Urgency urgency, bool is_overdue, Role role);
 /// A task of a newer release is a notice.

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "messages/support/text.hpp"
+#include "messages/workflow/alerts.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -15,10 +16,8 @@ namespace {
 std::tuple<bool, bool, Urgency> rank_of_row(const replies::ExamRow& row) {
   const bool is_finished = row.state == ExamState::validated || row.state == ExamState::delivered ||
                            row.state == ExamState::closed || is_ended_unread(row.state);
-  const bool is_vital = row.state != ExamState::held &&
-                        std::ranges::count(row.flags, flag_name(VitalCue::procedure)) > 0;
   return {row.idle_since.has_value(), is_finished && row.tasks.empty(),
-          is_vital ? Urgency::p0 : row.urgency};
+          presentation::waiting_urgency(row)};
 }
 
 /// "p0 1, p1 0, p2 20000, p3 0"

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "messages/support/text.hpp"
+#include "messages/workflow/alerts.hpp"
 #include "messages/workflow/exam_name.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/text/offer.hpp"
@@ -81,8 +82,7 @@ std::string shared_room_summary(const replies::ExamList& list) {
     urgent.push_back(fmt::format("{} {}", waiting, name_of(urgency)));
   }
   const auto vital = std::ranges::count_if(list.exams, [](const replies::ExamRow& row) {
-    return row.urgency > Urgency::p1 && row.state != ExamState::held &&
-           std::ranges::count(row.flags, flag_name(VitalCue::procedure)) > 0;
+    return row.urgency > Urgency::p1 && presentation::waiting_urgency(row) == Urgency::p0;
   });
   if (vital > 0) urgent.insert(urgent.begin(), fmt::format("{} d'urgence vitale", vital));
   if (all == 0) return {};

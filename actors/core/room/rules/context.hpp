@@ -209,6 +209,8 @@ bool ask_to_set_aside(Context& ctx, const Exam& vital, const Session& reader);
 void ask_cancel(Context& ctx, Exam& exam, const std::string& reason);
 /// Ends the hospital's wish to cancel, if it has one.
 void refuse_cancel(Context& ctx, Exam& exam, std::string why);
+/// Makes the exam REFUSED, and ends its claim, its tasks and a pending request to cancel it.
+void enter_refused(Context& ctx, Exam& exam);
 // tasks.cpp
 /// Keeps why `kind` happened.
 void note(Context& ctx, Exam& exam, EventKind kind, std::string text);

@@ -333,5 +333,7 @@ constexpr bool knows_idle_exams(Level level) { return level >= Level{12}; }
 constexpr bool continues_when_full(Level level) { return level >= Level{12}; }
 /// A scan is no incident once a regulator has reviewed the change (T64).
 constexpr bool settles_by_review(Level level) { return level >= Level{12}; }
+/// A refusal ends the hospital's request to cancel, so that no answer can change the refused exam.
+constexpr bool refusal_ends_cancel_request(Level level) { return level >= Level{12}; }
 
 }  // namespace vigie::room::levels

@@ -12,7 +12,7 @@ import type {
   Urgency,
 } from '../common/api_types';
 import type {Directory, Me, Row, Task} from '../common/types';
-import {countOf, type ExamList} from '../exam/lists';
+import {countOf, waitingUrgency, type ExamList} from '../exam/lists';
 import {causesOf, waitOf, type Cause} from '../waits/causes';
 
 export interface Situation {
@@ -131,13 +131,14 @@ export function vitalsOf(situation: Situation) {
   const count = (states?: ExamState[]) => countOf(room, {urgency: 'p0', states});
   const listed = room.rows.filter((row) => row.urgency === 'p0' && row.state === 'READY');
   const times = [...listed.map(waitingSince), ...local.map((one) => Date.parse(one.since))];
+  const unregulated = room.rows.filter((row) => row.urgency !== 'p0' && waitingUrgency(row) === 'p0');
   const waiting = count(['READY']);
   const offered = count(['OFFERED']);
   return {
     waiting: waiting + local.length,
     oldestMs: times.length ? Math.max(0, now - Math.min(...times)) : null,
     offered,
-    others: count() - waiting - offered,
+    others: count() - waiting - offered + unregulated.length,
   };
 }
 

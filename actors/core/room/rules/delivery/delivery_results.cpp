@@ -14,6 +14,7 @@ namespace vigie::room {
 namespace {
 
 /// Ends the detail of a rejection that no acknowledgement of the same message may undo.
+/// Released exams store these words in place of a flag, so they must never change.
 constexpr std::string_view late_rejection_mark = " (rejet différé)";
 
 bool is_whole_text(const Exam& exam, const Delivery& row) {

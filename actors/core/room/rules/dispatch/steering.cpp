@@ -190,6 +190,14 @@ void refuse_cancel(Context& ctx, Exam& exam, std::string why) {
   if (levels::notifies_urgency_changes(ctx.level())) event.session = in_hand_of(exam);
 }
 
+void enter_refused(Context& ctx, Exam& exam) {
+  exam.regulator_session = {};
+  exam.claimed_until = {};
+  drop_tasks(exam);
+  if (levels::refusal_ends_cancel_request(ctx.level())) forget_cancel(exam);
+  enter(ctx, exam, ExamState::refused);
+}
+
 Refusal check(const Attempt& ctx, const SetUrgency& command) {
   const Exam* found = ctx.exam;
   if (!is_open(*found)) return wrong_state(*found);

@@ -344,10 +344,7 @@ Refusal check(const Attempt& ctx, const Refuse& command) {
 Answer on_refuse(Context& ctx, const Refuse& command) {
   Exam& exam = ctx.state.edit_exam(command.exam);
   exam.reason = command.reason;
-  exam.regulator_session = {};
-  exam.claimed_until = {};
-  drop_tasks(exam);
-  enter(ctx, exam, ExamState::refused);
+  enter_refused(ctx, exam);
   record(ctx, exam, EventKind::exam_refused, command.reason);
   owe_ending_notice(ctx, exam);
   return done(exam);

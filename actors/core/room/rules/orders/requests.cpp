@@ -122,10 +122,7 @@ void admit(Context& ctx, Exam& exam, const std::vector<TwinCandidate>& twins) {
 /// T2: ultrasound is refused by the machine, kept, and shown to the regulator.
 void refuse_ultrasound(Context& ctx, Exam& exam) {
   exam.reason.clear();
-  exam.regulator_session = {};
-  exam.claimed_until = {};
-  drop_tasks(exam);
-  enter(ctx, exam, ExamState::refused);
+  enter_refused(ctx, exam);
   const std::string reason = reason_of(exam, ctx.directory());
   if (levels::writes_reasons(ctx.level())) exam.reason = reason;
   record(ctx, exam, EventKind::request_refused_by_rule, reason).card = card_of(exam);

@@ -12,6 +12,7 @@
 namespace vigie::room {
 namespace {
 
+/// Released exams store these words in place of a flag, so they must never change.
 constexpr char patient_change_reason[] = "l'hôpital a changé le numéro du patient";
 
 /// What was signed of it after it had left the room.

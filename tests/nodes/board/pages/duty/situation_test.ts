@@ -25,6 +25,11 @@ test('a request that waits for a regulator is never on target, and becomes a dec
   assert.deepEqual([after(), after('chime')], [['requested'], ['regulation', 'A']]);
 });
 
+test('a vital request counts among the P0 exams before it is regulated', () => {
+  const stroke = row('A', {state: 'REQUESTED', flags: ['vital_procedure']});
+  assert.equal(vitalsOf(night([stroke, row('B')])).others, 1);
+});
+
 test('a cut list or a lost connection is never reported as on target', () => {
   const cut = night([row('A'), row('B', {urgency: 'p0'})]);
   cut.room.rows = [];

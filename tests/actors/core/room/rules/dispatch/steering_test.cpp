@@ -266,6 +266,27 @@ TEST(Cancels, WithoutAnAnswerWithinTwoMinutesItStaysAndTheHospitalIsTold) {
   EXPECT_EQ(anne.sign(exam, 1).code, Errc::ok);
 }
 
+TEST(Cancels, ARefusalEndsTheHospitalsRequest) {
+  for (const bool is_ultrasound : {false, true}) {
+    Night night;
+    const ExamId exam = night.submit("A1");
+    night.complete(exam);
+    ASSERT_EQ(night.requester().cancel(exam).code, Errc::acquisition_begun);
+    if (is_ultrasound) {
+      Request newer = night.request("A1");
+      newer.modality = Modality::us;
+      night.node(marseille, Amend{newer, "XO"});
+    } else {
+      night.regulator().claim(exam);
+      night.regulator().say(Refuse{exam, "not indicated", true});
+    }
+    ASSERT_EQ(night.state(exam), ExamState::refused);
+    EXPECT_FALSE(has(night.exam(exam).flags, ExamFlag::cancel_asked));
+    EXPECT_EQ(night.head().say(AnswerCancel{exam, true, "asked"}).code, Errc::wrong_state);
+    EXPECT_EQ(night.state(exam), ExamState::refused);
+  }
+}
+
 TEST(SettingAside, AVitalExamIsReadFirstAndTheOtherReturns) {
   Night night;
   Actor& anne = night.read(p_anne);
