@@ -216,13 +216,12 @@ void write_kind(const DirectoryDiff& diff, const std::string& kind, std::string&
 
 }  // namespace
 
-Result<DirectoryDiff> diff_directory(const Directory& now, const Directory& wanted,
-                                     bool keeps_history) {
+Result<DirectoryDiff> diff_directory(const Directory& now, const Directory& wanted, Level level,
+                                     UtcTime at) {
   auto taken = replace_directory(now, wanted);
   if (!taken) return taken.error();
   if (const auto fine = taken->normalise(); !fine) return fine.error();
-  if (const auto kept = keeps_history ? keep_history(now, *taken) : Result<void>(); !kept)
-    return kept.error();
+  if (const auto kept = keep_history(now, *taken, level, at); !kept) return kept.error();
   try {
     const std::string before = write_directory(now), after = write_directory(*taken);
     const toml::table was = toml::parse(without_common(before, after));

@@ -32,9 +32,9 @@ struct DirectoryDiff {
 /// @param now Normalised. @param wanted As an administrator would apply it in its place.
 /// @return In the order of a file's tables. Agreements of one name are numbered: "ct", "ct (2)".
 /// @errors Errc::bad_value: why the federation would refuse `wanted`, by replace_directory().
-/// @param keeps_history The room is at level 10 or above, and applies keep_history().
+/// @param level, at For keep_history(). Without them, the two directories are compared as they are.
 Result<DirectoryDiff> diff_directory(const Directory& now, const Directory& wanted,
-                                     bool keeps_history = false);
+                                     Level level = {}, UtcTime at = {});
 
 /// A line for each item: `+ person 501 Anna`, `- key 7`, `~ agreement ct: regulation required ->
 /// none`, by kind; empty when nothing changes.

@@ -172,10 +172,8 @@ Answer on_apply_directory(Context& ctx, const ApplyDirectory& command) {
       return refuse(served.error());
   }
   directory->former.clear();
-  if (levels::keeps_identities(level)) {
-    if (const auto kept = keep_history(ctx.directory(), *directory); !kept)
-      return refuse(kept.error());
-  }
+  if (const auto kept = keep_history(ctx.directory(), *directory, level, ctx.utc()); !kept)
+    return refuse(kept.error());
   directory->swaps = ctx.directory().swaps;
   trim_roster(ctx, *directory);
   drop_undone_swaps(*directory);
@@ -196,8 +194,8 @@ Answer on_change_site(Context& ctx, const ChangeSite& command) {
   }
   const auto said = change_site(directory, change);
   if (!said) return refuse(said.error());
-  if (command.what == SiteChange::add && levels::keeps_identities(ctx.level())) {
-    if (const auto kept = keep_history(ctx.directory(), directory); !kept)
+  if (command.what == SiteChange::add) {
+    if (const auto kept = keep_history(ctx.directory(), directory, ctx.level(), ctx.utc()); !kept)
       return refuse(kept.error());
   }
   const bool unlists =

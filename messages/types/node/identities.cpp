@@ -128,8 +128,17 @@ bool is_of_retired(const Directory& directory, const Key& key) {
   return owner && owner->is_retired();
 }
 
-/// A retired person's keys stay listed while there is room, so that a login is told why it fails.
-void keep_revoked_keys(const Directory& live, Directory& wanted) {
+/// Whether a key that `wanted` omits is listed again, as revoked.
+bool stays_listed(const Key& key, const Directory& wanted, Level level, UtcTime now) {
+  const bool has_room = wanted.keys.size() < limits::keys_count * 9 / 10;
+  // An older file could otherwise bring the key back as a valid one.
+  const bool is_revocation = level >= Level{12} && key.person && key.revoked;
+  if (is_revocation) return has_room || !key.has_ended(now);
+  // A login with a retired person's key is told why it fails.
+  return is_of_retired(wanted, key) && has_room;
+}
+
+void keep_revoked_keys(const Directory& live, Directory& wanted, Level level, UtcTime now) {
   std::multimap<PublicKey, Key> omitted;
   std::set<KeyId> ids;
   for (const Key& key : live.keys) {
@@ -148,7 +157,7 @@ void keep_revoked_keys(const Directory& live, Directory& wanted) {
   KeyId last = std::max(ids.empty() ? KeyId{} : *ids.rbegin(),
                         live.keys.empty() ? KeyId{} : live.keys.back().id);
   for (auto& [bytes, key] : omitted) {
-    if (!is_of_retired(wanted, key) || wanted.keys.size() >= limits::keys_count * 9 / 10) continue;
+    if (!stays_listed(key, wanted, level, now)) continue;
     if (ids.contains(key.id)) key.id = last = next(last);
     key.revoked = true;
     wanted.keys.push_back(key);
@@ -202,14 +211,15 @@ std::size_t encoded_bytes(const std::vector<PartyIdentity>& identities) {
   return bytes;
 }
 
-Result<void> keep_history(const Directory& live, Directory& wanted) {
+Result<void> keep_history(const Directory& live, Directory& wanted, Level level, UtcTime now) {
+  if (level < Level{10}) return {};
   std::vector<Person> omitted;
   for (const Person& person : live.people) {
     if (!wanted.person(person.id)) omitted.push_back(as_retired(person));
   }
   wanted.people.insert(wanted.people.end(), omitted.begin(), omitted.end());
   std::ranges::sort(wanted.people, {}, &Person::id);
-  keep_revoked_keys(live, wanted);
+  keep_revoked_keys(live, wanted, level, now);
   constexpr UtcTime for_ever{std::numeric_limits<std::int64_t>::max()};
   if (has_administrator(live, for_ever) && !has_administrator(wanted, for_ever)) {
     return error_of(Errc::bad_value, Why::last_administrator);

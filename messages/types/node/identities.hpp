@@ -29,8 +29,9 @@ std::uint32_t unused_id(const Directory& directory, PartyKind kind);
 
 /// Makes `wanted` the successor of `live`: the people whom it omits are retired, revoked keys stay
 /// revoked, and replaced identities are recorded. Both are normalised, also afterwards.
+/// @param level The room's. Below 10 nothing is kept; from 12 an omitted revoked key stays listed.
 /// @errors bad_value: an id would name another person or hospital. limit_reached.
-Result<void> keep_history(const Directory& live, Directory& wanted);
+Result<void> keep_history(const Directory& live, Directory& wanted, Level level, UtcTime now);
 
 /// Removes the person's roles and shifts and revokes their keys. The version rises unless they had
 /// already left. @errors unknown_person. bad_value: it is the last administrator.

@@ -102,9 +102,9 @@ Result<KeyId> change_key(Directory& directory, const ChangeKey& change, UtcTime 
 
 Result<void> check_key_count(const Directory& directory) {
   if (directory.keys.size() <= limits::keys_count) return {};
-  return Error{Errc::limit_reached,
-               "the directory is limited to " + std::to_string(limits::keys_count) +
-                   " keys: remove expired or revoked ones with `vigie directory apply`"};
+  return Error{Errc::limit_reached, "the directory is limited to " +
+                                        std::to_string(limits::keys_count) +
+                                        " keys: remove expired ones with `vigie directory apply`"};
 }
 
 bool has_administrator(const Directory& directory, UtcTime now) {

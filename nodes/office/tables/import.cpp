@@ -120,9 +120,9 @@ void check_whole(const Directory& before, Directory& after, const ImportOptions&
     return refuse(
         {text_of(sorted.error(), Language::english), text_of(sorted.error(), Language::french)});
   }
-  if (options.subject == Subject::directory && options.level >= Level{10}) {
+  if (options.subject == Subject::directory) {
     Directory trial = after;
-    if (const auto kept = keep_history(before, trial); !kept) {
+    if (const auto kept = keep_history(before, trial, options.level, options.now); !kept) {
       refuse({text_of(kept.error(), Language::english), text_of(kept.error(), Language::french)});
     }
   }

@@ -113,14 +113,6 @@ void warn_of_revocations(const Directory& live, const Directory& wanted) {
     if (!known || !known->revoked) continue;
     std::cerr << "warning: key " << key.id.value << " stays revoked: its owner needs a new one\n";
   }
-  for (Key key : live.keys) {
-    const Person* owner = wanted.person(key.person);
-    const bool was_revoked = std::exchange(key.revoked, false);
-    if (!was_revoked || !key.is_good(utc_now()) || is_invitation(key)) continue;
-    if (!owner || owner->is_retired() || wanted.key_with(key.key)) continue;
-    std::cerr << "warning: the file omits the revoked key " << key.id.value
-              << ": an older file could then make it valid again\n";
-  }
 }
 
 /// Whose access the file ends or shortens: on purpose, or because it predates a change.
@@ -166,12 +158,11 @@ Result<settings::DirectoryDiff> compare(const Directory& live, const Directory& 
                                              "\", but this federation is \"" + live.federation +
                                              '"'};
   }
-  const bool keeps_history = room::levels::keeps_identities(level);
-  auto found = settings::diff_directory(live, wanted, keeps_history);
+  auto found = settings::diff_directory(live, wanted, level, utc_now());
   if (!found) return found;
   for (const std::string& loss : lost_access(live, wanted, level))
     std::cerr << "warning: the file " << printable(loss) << '\n';
-  if (keeps_history) warn_of_revocations(live, wanted);
+  if (room::levels::keeps_identities(level)) warn_of_revocations(live, wanted);
   return found;
 }
 

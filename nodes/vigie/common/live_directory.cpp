@@ -129,7 +129,8 @@ Result<Answer> send_directory(const Globals& globals, const Place& place, client
   if (!answer || answer->code == Errc::ok) return answer;
   const auto now = fetch_directory(globals, client, true);
   const auto is_in_force = [&] {
-    const auto difference = settings::diff_directory(*now, directory);
+    const auto difference =
+        settings::diff_directory(*now, directory, client.welcome().level, utc_now());
     return difference && difference->is_empty();
   };
   if (now && now->version == directory.version &&

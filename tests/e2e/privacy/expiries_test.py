@@ -121,13 +121,16 @@ def test_an_old_file_takes_access_away_only_with_consent(federation, tmp_path, a
     assert kinds(federation.ask("expiries")) == (["token"] if answer else [])
 
 
-def test_deleting_a_revoked_key_is_warned_of(federation, tmp_path):
-    before = tmp_path / "before.toml"
-    before.write_text(federation.vigie("directory", "show"), "utf-8")
+def test_a_revoked_key_stays_revoked_after_a_file_without_it_and_one_with_it(federation, tmp_path):
+    without, with_key = tmp_path / "without.toml", tmp_path / "with.toml"
+    without.write_text(federation.vigie("directory", "show"), "utf-8")
     federation.vigie("token", "create", "402", "--role", "support", "--until", in_days(10))
+    with_key.write_text(federation.vigie("directory", "show"), "utf-8")
     (token,) = federation.ask("expiries")["expiries"]
     federation.vigie("key", "revoke", token["id"].rpartition(":")[2])
-    assert "omits the revoked key" in errors_of(federation, "directory", "diff", str(before))
+    federation.vigie("directory", "apply", str(without))
+    assert "stays revoked" in errors_of(federation, "directory", "apply", str(with_key))
+    assert federation.ask("expiries")["expiries"] == []
 
 
 def test_the_screen_invites_a_doctor_and_extends_many(federation, board, browser):

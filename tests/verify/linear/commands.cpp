@@ -451,7 +451,8 @@ void Commands::operator()(const ApplyDirectory& c) {
   if (level < Level{9}) drop_level_9_fields(brought);
   if (c.is_from_older_client) inherit_level_9_fields(m.directory_, brought);
   must(static_cast<bool>(brought.normalise()), {E::bad_value});
-  if (level >= Level{10}) may(!keep_history(m.directory_, brought), {E::bad_value});
+  may(!keep_history(m.directory_, brought, level, m.utc(m.at_).value_or(UtcTime{})),
+      {E::bad_value});
   if (auto served = replace_directory(m.directory_, brought);
       level >= Level{11} && served && served->normalise()) {
     may(!unlist_removed_centres(m.directory_, *served), {E::bad_value});

@@ -1,7 +1,9 @@
 // Ids are never reused, a person leaves in one step, and a signed report keeps its names.
 #include "messages/types/node/identities.hpp"
 
+#include <cstring>
 #include <functional>
+#include <optional>
 #include <random>
 
 #include "actors/core/delivery/report_message.hpp"
@@ -152,7 +154,49 @@ TEST(Identities, AnOldFileCannotLeaveOnlyRevokedAndExpiredAdministratorKeys) {
   Directory file = live;
   std::ranges::find(live.keys, p_admin, &Key::person)->revoked = true;
   live.keys.push_back({{9999}, {8, 8}, p_admin, {}});
-  EXPECT_TRUE(keep_history(live, file).error().what.starts_with("no administrator"));
+  EXPECT_TRUE(keep_history(live, file, level_max, {}).error().what.starts_with("no administrator"));
+}
+
+TEST(Identities, TwoOldFilesCannotReviveARevokedKeyFromLevelTwelve) {
+  for (const Level level : {Level{11}, Level{12}}) {
+    Night night(three_centres(), level);
+    const Key stolen{{9999}, {8, 8}, p_mia, {}};
+    const auto apply_with = [&](std::optional<Key> key) {
+      const Answer answer = edit_directory_file(night, [&](Directory& d) {
+        std::erase_if(d.keys, [&](const Key& k) { return k.key == stolen.key; });
+        if (key) d.keys.push_back(*key);
+      });
+      EXPECT_EQ(answer.code, Errc::ok);
+    };
+    Key revoked = stolen;
+    revoked.revoked = true;
+    apply_with(revoked);
+    apply_with(std::nullopt);
+    apply_with(stolen);
+    EXPECT_EQ(night.room.directory().key_with(stolen.key)->revoked, level == Level{12});
+  }
+}
+
+TEST(Identities, InANearlyFullTableOnlyAnExpiredRevocationCanBeDeleted) {
+  const UtcTime now = UtcTime{} + 48_h;
+  Directory file = Night().room.directory();
+  const auto key_numbered = [](std::uint32_t id) {
+    Key key{{id}, {}, p_mia, {}};
+    std::memcpy(key.key.data() + 8, &id, sizeof id);
+    return key;
+  };
+  for (std::uint32_t id = 10'000; file.keys.size() < limits::keys_count * 9 / 10; ++id)
+    file.keys.push_back(key_numbered(id));
+  ASSERT_TRUE(file.normalise());
+  Directory live = file;
+  Key expired = key_numbered(50'000), current = key_numbered(50'001);
+  expired.revoked = current.revoked = true;
+  expired.until = now;
+  current.until = now + 1_h;
+  live.keys.insert(live.keys.end(), {expired, current});
+  ASSERT_TRUE(keep_history(live, file, level_max, now));
+  EXPECT_EQ(file.key(expired.id), nullptr);
+  EXPECT_NE(file.key(current.id), nullptr);
 }
 
 TEST(Identities, AtTheLimitOfFormerNamesPeopleCanStillLeave) {
@@ -160,9 +204,9 @@ TEST(Identities, AtTheLimitOfFormerNamesPeopleCanStillLeave) {
   live.former.resize(limits::former_identities_bytes / 64, {PartyKind::person, 999});
   Directory renamed = live, omitted = live;
   renamed.people[0].name = "zoe";
-  EXPECT_EQ(keep_history(live, renamed).error().code, Errc::limit_reached);
+  EXPECT_EQ(keep_history(live, renamed, level_max, {}).error().code, Errc::limit_reached);
   std::erase_if(omitted.people, [](const Person& p) { return p.id == p_mia; });
-  EXPECT_TRUE(keep_history(live, omitted));
+  EXPECT_TRUE(keep_history(live, omitted, level_max, {}));
 }
 
 TEST(Identities, AReportFromACutOffCentreKeepsTheNameThatTheCentreKnew) {
