@@ -59,8 +59,7 @@ bool includes_asked_neck(const Protocol& protocol, const clinical::Procedure& as
 /// "Scanner AVC + TSA", but not the later work-up "Angioscanner TSA, bilan d'AVC".
 bool names_emergency(const clinical::Procedure& asked) {
   const auto words = clinical::tokens_of(asked.wording);
-  return clinical::has_phrase("pathway", words) &&
-         std::ranges::count(words, "BILAN", &clinical::Token::text) == 0;
+  return clinical::has_phrase("pathway", words) && !clinical::has_phrase("pathway work-up", words);
 }
 
 bool suits(const Protocol& protocol, const clinical::Procedure& asked) {

@@ -81,13 +81,26 @@ TEST_F(Protocols, AStrokeLeadsIfTheProcedureOrTheQuestionNamesIt) {
 }
 
 TEST_F(Protocols, TheUsualSpellingsOfAVitalProcedureAreVital) {
-  for (const char* procedure :
-       {"^Scanner AVC", "CT stroke", "^CT HEAD CODE STROKE", "TDM_AVC^TDM crâne^L", "TDMAVC",
-        "^TDM CRANE + ANGIO TSA + PERFUSION", "^IRM ENCEPHALIQUE AVC", "^Scanner A.V.C.",
-        "^BODYSCANNER", "^Whole-body CT", "^TDM corps entier après AVP", "^Trauma scan",
-        "^Scanner poly-traumatisé", "^Scanner AVC, ATCD de FA", "^IRM AVC thrombolyse (ATCD FA)",
-        "CT stroke 80 year old", "AVC-TDM v3", "^Scanner AVC + TSA",
-        "^Angioscanner TSA alerte AVC"})
+  for (const char* procedure : {"^Scanner AVC",
+                                "CT stroke",
+                                "^CT HEAD CODE STROKE",
+                                "TDM_AVC^TDM crâne^L",
+                                "TDMAVC",
+                                "^TDM CRANE + ANGIO TSA + PERFUSION",
+                                "^IRM ENCEPHALIQUE AVC",
+                                "^Scanner A.V.C.",
+                                "^BODYSCANNER",
+                                "^Whole-body CT",
+                                "^TDM corps entier après AVP",
+                                "^Trauma scan",
+                                "^Scanner poly-traumatisé",
+                                "^Scanner AVC, ATCD de FA",
+                                "^IRM AVC thrombolyse (ATCD FA)",
+                                "CT stroke 80 year old",
+                                "AVC-TDM v3",
+                                "^Scanner AVC + TSA",
+                                "^Angioscanner TSA alerte AVC",
+                                "^Scanner AVC + TSA, bilan initial"})
     EXPECT_EQ(cue(procedure, "Perte de contrôle du véhicule"), VitalCue::procedure) << procedure;
 }
 
