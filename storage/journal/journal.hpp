@@ -104,6 +104,9 @@ struct ArchiveDamage {
 /// erased although it should not be, which the scrub reports as damage.
 using ArchiveInspector = std::function<bool(LogIndex index, ExamId exam, std::string_view bytes)>;
 
+/// Whether a scrub also looks up each archive record by its exam, which is most of its cost.
+enum class ScrubLookups : std::uint8_t { check, skip };
+
 /// Sizes, for metrics and for the disk guard.
 struct Usage {
   std::uint64_t bytes = 0;       ///< on disk, this folder
@@ -179,7 +182,8 @@ class Journal {
   /// @errors Errc::corrupt: the log, the snapshot or a record of the node is damaged (place.part
   /// says which): leave service and rejoin.
   virtual Result<std::optional<ArchiveDamage>> scrub(
-      ScrubPlace& place, std::size_t bytes_max, const ArchiveInspector& inspect = {}) const = 0;
+      ScrubPlace& place, std::size_t bytes_max, const ArchiveInspector& inspect = {},
+      ScrubLookups lookups = ScrubLookups::check) const = 0;
   /// Puts `record`, as another node has it, in the place of a damaged one; synced. False: what is
   /// left here of the record neither confirms nor `is_agreed`; nothing was written.
   /// @param is_agreed Two others have it alike.

@@ -47,7 +47,8 @@ class StoredJournal final : public Journal {
       LogIndex index, ExamId exam,
       const std::function<bool(const ArchiveRecord&)>& visit) const override;
   Result<std::optional<ArchiveDamage>> scrub(ScrubPlace& place, std::size_t bytes_max,
-                                             const ArchiveInspector& inspect) const override;
+                                             const ArchiveInspector& inspect,
+                                             ScrubLookups lookups) const override;
   Result<bool> repair_archived(const ArchiveRecord& record, bool is_agreed) override;
   Result<void> replace_archived(const std::vector<ArchiveRecord>& records) override;
   Result<void> purge_log() override;
@@ -107,7 +108,8 @@ class StoredJournal final : public Journal {
   Result<void> scrub_snapshot(ScrubPlace& place, std::size_t bytes_max) const;
   Result<void> scrub_node(ScrubPlace& place) const;
   Result<std::optional<ArchiveDamage>> scrub_archive(ScrubPlace& place, std::size_t bytes_max,
-                                                     const ArchiveInspector& inspect) const;
+                                                     const ArchiveInspector& inspect,
+                                                     ScrubLookups lookups) const;
   bool is_led_to(LogIndex index, ExamId exam) const;
 
   // stored_snapshot.cpp

@@ -20,7 +20,7 @@ void go_to(ScrubPlace& place, Part part) {
 }  // namespace
 
 Result<Found> StoredJournal::scrub(ScrubPlace& place, std::size_t bytes_max,
-                                   const ArchiveInspector& inspect) const {
+                                   const ArchiveInspector& inspect, ScrubLookups lookups) const {
   switch (place.part) {
     case Part::log:
       if (auto read = scrub_log(place, bytes_max); !read) return read.error();
@@ -32,7 +32,7 @@ Result<Found> StoredJournal::scrub(ScrubPlace& place, std::size_t bytes_max,
       if (auto read = scrub_node(place); !read) return read.error();
       break;
     case Part::archive:
-      return scrub_archive(place, bytes_max, inspect);
+      return scrub_archive(place, bytes_max, inspect, lookups);
     case Part::over:
       break;
   }
@@ -90,7 +90,11 @@ bool StoredJournal::is_led_to(LogIndex index, ExamId exam) const {
 }
 
 Result<Found> StoredJournal::scrub_archive(ScrubPlace& place, std::size_t bytes_max,
-                                           const ArchiveInspector& inspect) const {
+                                           const ArchiveInspector& inspect,
+                                           ScrubLookups lookups) const {
+  // An erased exam's record is tiny, so its own bytes would not bound the time of a slice.
+  constexpr std::size_t record_cost = 128, lookup_cost = 512;
+  const bool looks_up = lookups == ScrubLookups::check;
   Found damage;
   std::size_t bytes = 0;
   bool over = true;
@@ -102,10 +106,10 @@ Result<Found> StoredJournal::scrub_archive(ScrubPlace& place, std::size_t bytes_
     place.index = at->first;
     place.exam = {at->second.value + 1};
     ++place.records;
-    bytes += value.size();
+    bytes += std::max(value.size(), looks_up ? lookup_cost : record_cost);
     const auto content = unseal(name, value);
     const bool is_whole = content && (!inspect || inspect(at->first, at->second, *content));
-    if (is_whole && is_led_to(at->first, at->second)) return true;
+    if (is_whole && (!looks_up || is_led_to(at->first, at->second))) return true;
     over = false;
     damage = ArchiveDamage{at->first, at->second, "", is_whole, {}};
     damage->what = is_whole  ? "missing index entry for the exam"

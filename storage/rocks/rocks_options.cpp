@@ -58,6 +58,13 @@ void merge_seldom(rocksdb::ColumnFamilyOptions& options) {
   options.compression_per_level.front() = rocksdb::kLZ4Compression;
 }
 
+/// RocksDB throttles every write of a database while one family has many files to compact, and a
+/// throttled centre is out of service. A snapshot's files do not overlap, and are soon deleted.
+void never_throttle(rocksdb::ColumnFamilyOptions& options) {
+  options.level0_slowdown_writes_trigger = options.level0_stop_writes_trigger = 1'000'000;
+  options.soft_pending_compaction_bytes_limit = options.hard_pending_compaction_bytes_limit = 0;
+}
+
 }  // namespace
 
 rocksdb::DBOptions rocks_options(OpenMode mode) {
@@ -76,8 +83,10 @@ rocksdb::DBOptions rocks_options(OpenMode mode) {
   options.max_log_file_size = mebibyte;
   options.keep_log_file_num = 3;
   if (mode == OpenMode::read) options.info_log = std::make_shared<NoLog>();
-  // Quiet and small in memory: two threads that sleep, no periodic statistics.
-  options.max_background_jobs = 2;
+  // One thread flushes. A merge or purge of the archive can keep a second one busy for minutes, so
+  // a third is there for the snapshot's files.
+  options.max_background_jobs = 3;
+  // Quiet and small in memory: no periodic statistics.
   options.stats_dump_period_sec = 0;
   options.stats_persist_period_sec = 0;
   options.max_open_files = 128;
@@ -94,6 +103,7 @@ std::vector<rocksdb::ColumnFamilyDescriptor> rocks_families() {
   const auto cache = rocksdb::NewLRUCache(2 * mebibyte, 0);
   auto snapshot = family(cache, mebibyte, rocksdb::kLZ4Compression);
   snapshot.max_write_buffer_number = 6;  // a chunk must not wait for a flush
+  never_throttle(snapshot);
   auto archive = family(cache, 4 * mebibyte, rocksdb::kZSTD);
   merge_seldom(archive);
   auto small = family(cache, mebibyte, rocksdb::kNoCompression);

@@ -23,10 +23,7 @@ RocksPurge::~RocksPurge() {
 }
 
 Result<void> RocksPurge::run() {
-  // The archive can take a minute. Without a second compaction thread the snapshot's files would
-  // pile up meanwhile, until RocksDB stalls the disk thread.
-  auto status = db_.SetDBOptions({{"max_background_jobs", "3"}});
-  if (status.ok()) status = db_.Flush(rocksdb::FlushOptions{}, families_);
+  auto status = db_.Flush(rocksdb::FlushOptions{}, families_);
   if (!status.ok()) return to_error(status);
   if (auto listed = list_tables(); !listed) return listed;
   rocksdb::CompactRangeOptions options;

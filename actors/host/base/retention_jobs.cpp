@@ -37,7 +37,7 @@ void note_damage(const storage::ArchiveDamage& damage, ErasureJob& job) {
   }
   const bool may_be_covered =
       job.forgotten->covers(damage.index, damage.exam, {}) || !job.forgotten->hospitals.empty();
-  if (damage.is_whole || !may_be_covered) return;
+  if (!may_be_covered) return;
   job.problem = Error{Errc::corrupt, record_name(damage.index, damage.exam) + ": " + damage.what};
 }
 
@@ -50,10 +50,7 @@ Result<void> blank_slice(storage::Journal& journal, ErasureJob& job, std::size_t
     }
     return true;
   };
-  // Blanks are tiny, but each costs a lookup, and commits wait behind the whole slice.
-  const bool is_among_blanks = job.place.index <= job.forgotten->through;
-  const std::size_t bytes = is_among_blanks ? 1 + bytes_max / 32 : bytes_max;
-  const auto damage = journal.scrub(job.place, bytes, collect);
+  const auto damage = journal.scrub(job.place, bytes_max, collect, storage::ScrubLookups::skip);
   if (!damage) return damage.error();
   const bool is_over =
       job.place.part == storage::ScrubPlace::Part::over || job.place.index > job.forgotten->changed;

@@ -9,6 +9,7 @@
 #include <random>
 #include <thread>
 
+#include "storage/rocks/rocks_options.hpp"
 #include "storage/rocks/rocks_store.hpp"
 #include "tests/storage/journal/journal_fixture.hpp"
 
@@ -170,6 +171,36 @@ TEST_F(RocksDisk, AFlushThatRocksDbPostponesIsBegunLaterAndIsNoFailure) {
     settles = (*store)->settles(Column::snapshot, false);
   }
   EXPECT_OK(settles);
+}
+
+TEST_F(RocksDisk, SnapshotsThrottleNoWriteWhileEveryCompactionThreadIsBusy) {
+  rocksdb::Env* const env = rocksdb::Env::Default();
+  rocksdb::DB* opened = nullptr;
+  std::vector<rocksdb::ColumnFamilyHandle*> families;
+  const auto folder = place_.folder.parent_path() / "busy";
+  ASSERT_TRUE(rocksdb::DB::Open(rocks_options(OpenMode::write), folder, rocks_families(), &families,
+                                &opened)
+                  .ok());
+  const std::unique_ptr<rocksdb::DB> db{opened};
+  static std::latch released{1};  // the pool's threads outlive the test
+  for (int i = 0; i < env->GetBackgroundThreads(rocksdb::Env::LOW); ++i) {
+    env->Schedule([](void*) { released.wait(); }, nullptr, rocksdb::Env::LOW);
+  }
+  auto* const snapshot =
+      *std::ranges::find(families, "snapshot", [](auto* one) { return one->GetName(); });
+  rocksdb::WriteOptions at_once;
+  at_once.no_slowdown = at_once.disableWAL = true;
+  rocksdb::FlushOptions flush;
+  flush.allow_write_stall = true;
+  std::uint64_t throttled_rate = 0;
+  for (int file = 0; file < 100 && throttled_rate == 0; ++file) {
+    EXPECT_TRUE(db->Put(at_once, snapshot, std::to_string(file), "chunk").ok());
+    EXPECT_TRUE(db->Flush(flush, snapshot).ok());
+    db->GetIntProperty(rocksdb::DB::Properties::kActualDelayedWriteRate, &throttled_rate);
+  }
+  EXPECT_EQ(throttled_rate, 0u);
+  released.count_down();
+  for (auto* family : families) EXPECT_TRUE(db->DestroyColumnFamilyHandle(family).ok());
 }
 
 TEST_F(RocksDisk, MissingTableFileIsRefused) {
