@@ -2,6 +2,7 @@
 import itertools
 import time
 from collections import Counter
+from collections.abc import Callable
 from datetime import timedelta
 
 from federation import Trouble, wait_until
@@ -14,6 +15,7 @@ from .wards import Feeds, Wards
 
 #: The last exams have six hours after midnight.
 FIRST_MINUTE, LAST_MINUTE = -40, 30 * 60
+BACKUP_MINUTE = 16 * 60
 ARRIVAL_SECONDS = 3
 MEASURES = ("tasks", "reminders", "calls", "pages", "tickets")
 
@@ -32,12 +34,14 @@ class Day:
     def head(self) -> DutyHead:
         return next(one for one in self.floor.present.values() if isinstance(one, DutyHead))
 
-    def play(self) -> list[str]:
+    def play(self, start_backups: Callable[[], None]) -> list[str]:
         """@return Its faults."""
         self.records.filed.clear()
         self.records.messages.clear()
         for minute in range(FIRST_MINUTE, LAST_MINUTE):
             self.service.skip_to(self.midnight + timedelta(minutes=minute))
+            if minute == BACKUP_MINUTE:
+                start_backups()
             self.change_shifts()
             self.count_problems()
             self.wards.work(minute, self.before_scan)

@@ -22,6 +22,8 @@ from .service import TIMEOUT, Service
 from .wards import Feeds
 
 ROUNDS, RESTARTS = 150, 15
+OUTAGE = "out_of_service"
+RESTART = "quickest restart, ms"
 EXPIRY_AFTER = timedelta(days=2)
 
 
@@ -50,6 +52,7 @@ class Aged:
         self.figures["snapshot, MB"].append(past.write_quarter() / 1e6)
         self.samples, self.exams, self.stories = past.samples, past.exams, Stories(89999)
         self.team = past.team
+        self.outages: list[str] = []
 
     def log_in_on_shift(self) -> list[Browser]:
         """A regulator and a reader. Another day's reader would get no offer."""
@@ -59,20 +62,26 @@ class Aged:
     def settle(self) -> None:
         """Starts it, and waits until the nodes have indexed the past and erased what has expired."""
         service = self.service
-        self.start_until_expiry()
-        service.vigie("patient", "status", "--wait", str(TIMEOUT), patience=TIMEOUT)
-        for account in self.team.people():
-            if account.role == "regulator":  # one at each centre
-                self.check_retention(Browser(service, account).log_in())
+        with self.started_until_expiry():
+            service.vigie("patient", "status", "--wait", str(TIMEOUT), patience=TIMEOUT)
+            for account in self.team.people():
+                if account.role == "regulator":  # one at each centre
+                    self.check_retention(Browser(service, account).log_in())
         service.clock.skip(timedelta(minutes=1))  # an authenticator's code works once
 
     def logged(self, event: str) -> int:
         return sum(self.service.log(site).count(event) for site in self.service.sites)
 
-    def start_until_expiry(self) -> None:
-        before = self.logged("exams_expired")
+    @contextlib.contextmanager
+    def started_until_expiry(self) -> Iterator[None]:
+        """No centre may leave service during the erasure that follows."""
+        expiries = self.logged("exams_expired")
         self.service.start()
-        wait_until("retention", lambda: before < self.logged("exams_expired"), TIMEOUT)
+        outages = self.logged(OUTAGE)
+        wait_until("retention", lambda: expiries < self.logged("exams_expired"), TIMEOUT)
+        yield
+        if count := self.logged(OUTAGE) - outages:
+            self.outages.append(f"{self.name}: centres left service {count} times during an erasure")
 
     def check_retention(self, browser: Browser) -> None:
         wait_until("the search index", lambda: browser.ask("search", {})["complete"], TIMEOUT, every=1)
@@ -99,7 +108,7 @@ class Aged:
         """Yields when it is the other service's turn."""
         service = self.service
         for site in itertools.islice(itertools.cycle(service.sites), RESTARTS):
-            self.figures["restart, ms"].append(1000 * service.restart(site))
+            self.figures[RESTART].append(1000 * service.restart(site))
             yield
         regulator, reader = self.log_in_on_shift()
         with contextlib.closing(self.time_orders(regulator, reader, "order to offer")) as orders:
@@ -114,14 +123,14 @@ class Aged:
         service = self.service
         service.clock.skip(EXPIRY_AFTER)
         completed = self.logged("erasure_completed") + len(service.sites)
-        self.start_until_expiry()
-        begun = time.monotonic()
-        regulator, reader = self.log_in_on_shift()
-        with contextlib.closing(self.time_orders(regulator, reader, "erasing")) as orders:
-            def is_erased() -> bool:
-                next(orders)
-                return self.logged("erasure_completed") >= completed
-            wait_until("the erasure", is_erased, TIMEOUT, every=0.25)
+        with self.started_until_expiry():
+            begun = time.monotonic()
+            regulator, reader = self.log_in_on_shift()
+            with contextlib.closing(self.time_orders(regulator, reader, "erasing")) as orders:
+                def is_erased() -> bool:
+                    next(orders)
+                    return self.logged("erasure_completed") >= completed
+                wait_until("the erasure", is_erased, TIMEOUT, every=0.25)
         regulator.log_out()
         reader.log_out()
         times = self.figures.pop("erasing, ms")
@@ -165,7 +174,7 @@ class Aged:
 
 
 def compare(first: Aged, second: Aged, bound: float) -> list[str]:
-    """Prints the medians, and leaves `second` running. @return The figures whose ratio exceeds the bound."""
+    """Prints the figures, and leaves `second` running. @return Ratios above the bound, and outages."""
     first.service.start()
     second.service.start()
     for _ in itertools.zip_longest(first.measure(), second.measure()):
@@ -173,12 +182,13 @@ def compare(first: Aged, second: Aged, bound: float) -> list[str]:
     faults = []
     print(f"  {'':28}{first.name:>12}{second.name:>12}   ratio (at most {bound})")
     for figure in first.figures:
-        before, after = (statistics.median(one.figures[figure]) for one in (first, second))
+        # A restarted node waits for the leader's next heartbeat, whose phase would decide a median.
+        typical = min if figure == RESTART else statistics.median
+        before, after = (typical(one.figures[figure]) for one in (first, second))
         print(f"  {figure:28}{before:12.1f}{after:12.1f}{after / before:8.2f}", flush=True)
         if after > bound * before:
             faults.append(f"{figure}: {second.name} has {after / before:.2f} times that of {first.name}")
+    first.service.stop()
     second.service.stop()
-    for one in (first, second):
-        first.service.stop()
-        print("  " + one.describe_expiry(), flush=True)
-    return faults
+    print("  " + second.describe_expiry(), flush=True)
+    return faults + first.outages + second.outages

@@ -5,7 +5,7 @@ import shutil
 import tempfile
 import time
 from collections.abc import Callable, Iterator
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass
 from datetime import timedelta
 from pathlib import Path
@@ -65,13 +65,14 @@ class Life:
             date += timedelta(days=2)
         trails = {site: Path(service.path(site, "data.audit")) for site in service.sites}
         before = {site: megabytes(trail) for site, trail in trails.items()}
-        with Feeds(service, self.records) as feeds:
+        backups: list[Future[int]] = []
+        with Feeds(service, self.records) as feeds, ThreadPoolExecutor() as pool:
             day = Day(team, feeds, stories_of(self.size.seed, date, self.size.exams, self.hospitals))
-            self.faults += day.play()
+            self.faults += day.play(
+                lambda: backups.extend(pool.submit(service.test_backup, site) for site in service.sites))
         self.log(day.summary(), service)
         audit = max(megabytes(trail) - before[site] for site, trail in trails.items())
-        with ThreadPoolExecutor() as pool:
-            backup = max(pool.map(service.test_backup, service.sites)) / 1e6
+        backup = max(one.result() for one in backups) / 1e6
         self.log(f"every centre's backup of {backup:.0f} MB restores; the day's audit trail takes up to "
                  f"{audit:.1f} MB at a centre; {peak_memory(service)}", service)
 
