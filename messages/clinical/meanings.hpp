@@ -34,6 +34,7 @@ inline constexpr std::string_view list_names[] = {
     "short side", "side acronym", "paired part", "no side", "position", "before a letter",
     "after a letter", "after a count", "before a side", "after a side",
     "pathway", "pathway technique", "pathway follow-up", "pathway elective", "pathway work-up",
+    "pathway acute",
     // Corrections of a side, and reports.
     "correction instead", "correction denied", "correction explicit", "correction hint",
     "correction past", "report indication heading", "report technique heading",

@@ -349,6 +349,7 @@ bool EventAlerts::answers_cancel_request(const Event& event) {
   const bool is_given = event.kind == EventKind::exam_handed_over && event.text != "kept";
   const bool is_over = is_given || event.kind == EventKind::exam_cancelled ||
                        event.kind == EventKind::exam_refused ||
+                       event.kind == EventKind::request_refused_by_rule ||
                        event.kind == EventKind::cancel_refused;
   const bool was_requested = is_over && cancel_requests_.erase(event.exam) > 0;
   return event.kind == EventKind::cancel_refused || (was_requested && !is_given);

@@ -59,7 +59,8 @@ bool includes_asked_neck(const Protocol& protocol, const clinical::Procedure& as
 /// "Scanner AVC + TSA", but not the later work-up "Angioscanner TSA, bilan d'AVC".
 bool names_emergency(const clinical::Procedure& asked) {
   const auto words = clinical::tokens_of(asked.wording);
-  return clinical::has_phrase("pathway", words) && !clinical::has_phrase("pathway work-up", words);
+  const auto has = [&](clinical::ListName list) { return clinical::has_phrase(list, words); };
+  return has("pathway") && (!has("pathway work-up") || has("pathway acute"));
 }
 
 bool suits(const Protocol& protocol, const clinical::Procedure& asked) {

@@ -61,9 +61,9 @@ rocksdb::Options index_options() {
   options.stats_dump_period_sec = options.stats_persist_period_sec = 0;
   options.info_log = std::make_shared<DiscardedLog>();
   options.max_manifest_file_size = mebibyte;
-  // The thread pools are shared. The index compacts on one thread, which leaves one to the journal.
+  // The thread pools are shared. The index compacts on one thread, which leaves two to the journal.
   options.max_background_jobs = 2;
-  options.env->IncBackgroundThreadsIfNeeded(2, rocksdb::Env::Priority::LOW);
+  options.env->IncBackgroundThreadsIfNeeded(3, rocksdb::Env::Priority::LOW);
   return options;
 }
 

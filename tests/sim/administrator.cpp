@@ -11,6 +11,7 @@ namespace {
 constexpr std::uint32_t look = 0, gone = 1;
 /// So long it may try to take part with what it has left.
 constexpr Time noticed_after = 8 * second;
+constexpr SiteId rotated_site{1};
 
 /// Nobody else's.
 PublicKey key_drawn(std::uint32_t number) {
@@ -79,12 +80,11 @@ void Administrator::look_after(SiteId site) {
 
 /// The first centre's, over and over: another comes beside it, then the older one is over.
 void Administrator::change_key() {
-  const SiteId site{1};
   for (const auto& centre : town_.centres) {
     const actors::Host* host = centre ? centre->host() : nullptr;
     if (!host || !host->replica().is_settled_leader() || host->room().level() < Level{7}) continue;
     const Directory& directory = host->directory();
-    const auto keys = directory.node_keys(site);
+    const auto keys = directory.node_keys(rotated_site);
     if (keys.empty()) return;
     RotateKey change{directory.key_with(keys.front())->id, {}, {}};
     if (keys.size() == 1) change.next = key_drawn(looks_);
@@ -114,6 +114,8 @@ void Administrator::order(SiteChange what, SiteId site, Stage then) {
   ChangeSite change;
   change.what = what;
   change.site = site_named(site);
+  // Its first key may have been revoked. Rotations take the low numbers.
+  if (site == rotated_site) change.site.node_key = key_drawn(~looks_);
   town_.world.note("site order", static_cast<std::uint64_t>(what), site.value);
   caller_.send(change, [this, site, then](const Answer& answer) { ordered(site, then, answer); });
 }

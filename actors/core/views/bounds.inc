@@ -12,7 +12,7 @@ WATCHED(roster_count, roster, 80, "Shifts that have not ended", "A new shift",
   "Remove the most distant months, and publish them later.")
 WATCHED(sessions_count, sessions, 70, "Open sessions; the oldest ended one gives way", "A login",
   "Stop the program that leaks sessions, or revoke its key.")
-// A new directory drops the keys of retired people only above 90%.
+// A new directory drops revoked keys only above 90%.
 WATCHED(keys_count, keys, 92, "Keys, including expired and revoked ones", "A new or rotated key",
   "Delete expired keys from the directory's file, and apply it.")
 WATCHED(establishments_count, hospitals, 80, "Hospitals", "A new hospital",

@@ -230,6 +230,10 @@ Result<void> keep_history(const Directory& live, Directory& wanted, Level level,
   if (has_too_many || encoded_bytes(wanted.former) > limits::former_identities_bytes) {
     return Error{Errc::limit_reached, "the directory has too many retired people or former names"};
   }
+  const bool has_more_keys = wanted.keys.size() > live.keys.size();
+  if (level >= Level{12} && has_more_keys) {
+    if (const auto fits = check_key_count(wanted); !fits) return fits;
+  }
   return wanted.normalise();
 }
 

@@ -107,11 +107,19 @@ int show(const Globals& globals) {
   return Exit::ok;
 }
 
-void warn_of_revocations(const Directory& live, const Directory& wanted) {
+void warn_of_revocations(const Directory& live, const Directory& wanted, Level level) {
   for (const Key& key : wanted.keys) {
     const Key* known = key.person && !key.revoked ? live.key_with(key.key) : nullptr;
     if (!known || !known->revoked) continue;
     std::cerr << "warning: key " << key.id.value << " stays revoked: its owner needs a new one\n";
+  }
+  if (room::levels::keeps_revocations(level)) return;
+  for (const Key& key : live.keys) {
+    if (!key.revoked || key.has_ended(utc_now()) || is_invitation(key)) continue;
+    const Person* owner = wanted.person(key.person);
+    if (!owner || owner->is_retired() || wanted.key_with(key.key)) continue;
+    std::cerr << "warning: the file omits the revoked key " << key.id.value
+              << ": an older file could then make it valid again\n";
   }
 }
 
@@ -162,7 +170,7 @@ Result<settings::DirectoryDiff> compare(const Directory& live, const Directory& 
   if (!found) return found;
   for (const std::string& loss : lost_access(live, wanted, level))
     std::cerr << "warning: the file " << printable(loss) << '\n';
-  if (room::levels::keeps_identities(level)) warn_of_revocations(live, wanted);
+  if (room::levels::keeps_identities(level)) warn_of_revocations(live, wanted, level);
   return found;
 }
 

@@ -128,8 +128,8 @@ def test_a_revoked_key_stays_revoked_after_a_file_without_it_and_one_with_it(fed
     with_key.write_text(federation.vigie("directory", "show"), "utf-8")
     (token,) = federation.ask("expiries")["expiries"]
     federation.vigie("key", "revoke", token["id"].rpartition(":")[2])
-    federation.vigie("directory", "apply", str(without))
-    assert "stays revoked" in errors_of(federation, "directory", "apply", str(with_key))
+    federation.vigie("directory", "apply", "--anew", str(without))
+    assert "stays revoked" in errors_of(federation, "directory", "apply", "--anew", str(with_key))
     assert federation.ask("expiries")["expiries"] == []
 
 

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include <map>
+
 #include "messages/clinical/lexicon.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 
@@ -117,8 +119,10 @@ TEST_F(Protocols, OrdinaryExamsAndFollowUpsAreNotVital) {
 TEST_F(Protocols, TheLexiconsExamplesOfPathwaysHold) {
   for (const auto& row : clinical::lexicon().rows()) {
     if (!row.meaning.starts_with("pathway")) continue;
-    EXPECT_EQ(cue(row.example) == VitalCue::none ? "ordinary" : "vital", row.reading)
-        << row.example;
+    const std::map<VitalCue, std::string> readings = {{VitalCue::none, "ordinary"},
+                                                      {VitalCue::question, "possibly vital"},
+                                                      {VitalCue::procedure, "vital"}};
+    EXPECT_EQ(readings.at(cue(row.example)), row.reading) << row.example;
   }
 }
 

@@ -335,5 +335,7 @@ constexpr bool continues_when_full(Level level) { return level >= Level{12}; }
 constexpr bool settles_by_review(Level level) { return level >= Level{12}; }
 /// A refusal ends the hospital's request to cancel, so that no answer can change the refused exam.
 constexpr bool refusal_ends_cancel_request(Level level) { return level >= Level{12}; }
+/// A revoked key never becomes valid again (D22). See also keep_history().
+constexpr bool keeps_revocations(Level level) { return level >= Level{12}; }
 
 }  // namespace vigie::room::levels

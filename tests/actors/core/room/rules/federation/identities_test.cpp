@@ -5,6 +5,7 @@
 #include <functional>
 #include <optional>
 #include <random>
+#include <utility>
 
 #include "actors/core/delivery/report_message.hpp"
 #include "actors/core/delivery/report_printing.hpp"
@@ -175,6 +176,16 @@ TEST(Identities, TwoOldFilesCannotReviveARevokedKeyFromLevelTwelve) {
     apply_with(stolen);
     EXPECT_EQ(night.room.directory().key_with(stolen.key)->revoked, level == Level{12});
   }
+}
+
+TEST(Identities, ACentreCannotRejoinWithItsRevokedKey) {
+  Night night;
+  ChangeSite rejoin{SiteChange::rejoin, *night.room.directory().site(marseille)};
+  const PublicKey stolen = std::exchange(rejoin.site.node_key, {9, 9});
+  ASSERT_EQ(administer(night, rejoin).code, Errc::ok);
+  rejoin.site.node_key = stolen;
+  EXPECT_EQ(administer(night, rejoin).code, Errc::bad_value);
+  EXPECT_TRUE(night.room.directory().key_with(stolen)->revoked);
 }
 
 TEST(Identities, InANearlyFullTableOnlyAnExpiredRevocationCanBeDeleted) {
