@@ -252,7 +252,7 @@ void LinkThread::loop() {
   Mail mail, own;
   while (true) {
     // An actor may have sent from another thread before it sent from here: that goes first.
-    std::swap(own, outbox_);
+    if (!outbox_.empty()) std::swap(own, outbox_);
     mailbox_.take(mail);
     const bool stop = mail.stop;
     dispatch(mail);
@@ -340,7 +340,7 @@ void LinkThread::fill_from_peers() {
 }
 
 std::optional<PublicKey> LinkThread::known_key(zmq::message_t& body) {
-  const auto key = sender_key(body);
+  const auto key = sender_keys_.of(body);
   if (!key) {
     stats_.rejected.no_key.add();
     witness_.came_in(nullptr);

@@ -112,6 +112,7 @@ class LinkThread {
   std::unique_ptr<Sockets> sockets_;
   Mail outbox_;  ///< posted by callbacks: no lock, no wake-up
   Batch batch_;
+  SenderKeys sender_keys_;
   Clients clients_{settings_, handler_};
   std::vector<PeerFrame> peer_frames_;
   std::vector<pollfd> waits_;

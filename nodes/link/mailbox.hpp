@@ -85,7 +85,7 @@ class Mailbox {
   /// Link thread: swaps what was posted into `into`, which must be empty.
   void take(Mail& into) {
     std::lock_guard lock(mutex_);
-    std::swap(into, mail_);
+    if (!mail_.empty()) std::swap(into, mail_);
     poked_ = false;
   }
 

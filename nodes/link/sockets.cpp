@@ -178,12 +178,16 @@ zmq::message_t to_message(std::string&& bytes) {
 
 int sender_descriptor(zmq::message_t& body) { return zmq_msg_get(body.handle(), ZMQ_SRCFD); }
 
-std::optional<PublicKey> sender_key(zmq::message_t& body) {
+std::optional<PublicKey> SenderKeys::of(zmq::message_t& body) {
+  constexpr std::size_t remembered_max = 1024;
   const char* user = zmq_msg_gets(body.handle(), "User-Id");
+  if (user == nullptr) return std::nullopt;
+  const std::string_view text = user;
+  if (const auto known = decoded_.find(text); known != decoded_.end()) return known->second;
   PublicKey key{};
-  if (user == nullptr || std::strlen(user) != 40 || zmq_z85_decode(key.data(), user) == nullptr) {
-    return std::nullopt;
-  }
+  if (text.size() != 40 || zmq_z85_decode(key.data(), user) == nullptr) return std::nullopt;
+  if (decoded_.size() == remembered_max) decoded_.clear();
+  decoded_.emplace(text, key);
   return key;
 }
 

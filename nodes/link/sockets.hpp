@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -85,7 +86,14 @@ zmq::message_t to_message(std::string&& bytes);
 /// The TCP socket on which the message arrived. It belongs to ZeroMQ, which may have closed it.
 int sender_descriptor(zmq::message_t& body);
 
-/// The sender's key as the ZAP handler named it; nothing if the connection has none.
-std::optional<PublicKey> sender_key(zmq::message_t& body);
+/// Remembers the keys that it has decoded, because every frame carries its sender's as text.
+class SenderKeys {
+ public:
+  /// The sender's key as the ZAP handler named it; nothing if the connection has none.
+  std::optional<PublicKey> of(zmq::message_t& body);
+
+ private:
+  std::map<std::string, PublicKey, std::less<>> decoded_;
+};
 
 }  // namespace vigie::link
