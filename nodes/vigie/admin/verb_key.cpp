@@ -13,6 +13,7 @@
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/common/options.hpp"
+#include "nodes/vigie/common/public_key_argument.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -37,20 +38,6 @@ int show_key(const Globals& globals, const std::string& file) {
   return Exit::ok;
 }
 
-/// Of 40 signs, of the whole line `public = "..."`, or of a file that has it.
-Result<PublicKey> public_key(const std::string& typed) {
-  const auto quote = typed.find('"');
-  const bool is_line = typed.starts_with("public") && quote != std::string::npos;
-  const std::string signs =
-      is_line ? typed.substr(quote + 1, typed.find('"', quote + 1) - quote - 1) : typed;
-  if (const auto key = settings::parse_public_key(signs)) return *key;
-  auto read = link::read_public_key_file(typed);
-  if (read || read.error().code != Errc::not_found) return read;
-  return bad_value(typed +
-                   ": neither a 40-character public key nor a file that contains one. Put "
-                   "the key in single quotes: the shell interprets some of its characters");
-}
-
 struct ConfirmFlags {
   std::string person, key, from, until, role;
   bool concentrator = false;
@@ -68,7 +55,7 @@ Result<void> read_date(const char* flag, const std::string& typed, std::optional
 
 Result<ChangeKey> change_of(const ConfirmFlags& flags) {
   ChangeKey wish;
-  const auto key = public_key(flags.key);
+  const auto key = public_key_argument("", flags.key);
   if (!key) return key.error();
   wish.key = *key;
   wish.concentrator = flags.concentrator;
@@ -137,7 +124,7 @@ int confirm(const Globals& globals, const ConfirmFlags& flags) {
   return change_and_report(globals, *live, *change);
 }
 
-/// By its id, by its signs as public_key() reads them, or the one that a centre has.
+/// By its id, by its signs as public_key_argument() reads them, or the one that a centre has.
 Result<const Key*> key_named(const Directory& directory, const std::string& typed) {
   const bool is_id = !typed.empty() && typed.size() < 10 &&
                      typed.find_first_not_of("0123456789") == std::string::npos;
@@ -148,7 +135,7 @@ Result<const Key*> key_named(const Directory& directory, const std::string& type
   } else if (site) {
     key = directory.key_with(site->node_key);
   } else {
-    const auto bytes = public_key(typed);
+    const auto bytes = public_key_argument("", typed);
     if (!bytes) return bytes.error();
     key = directory.key_with(*bytes);
   }
@@ -260,7 +247,7 @@ int rotate_own(const Globals& globals, RotateKey change) {
 }
 
 int rotate(const Globals& globals, const RotateFlags& flags) {
-  const auto next = public_key(flags.next);
+  const auto next = public_key_argument("", flags.next);
   if (!next) return complain(next.error());
   const UtcTime now = utc_now();
   RotateKey change{{}, *next, now - Millis{now.value % (1_min).value} + 24_h * flags.days};

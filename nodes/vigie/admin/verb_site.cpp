@@ -9,6 +9,7 @@
 #include "messages/replies/status.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/common/options.hpp"
+#include "nodes/vigie/common/public_key_argument.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -45,9 +46,8 @@ Result<ChangeSite> order_of(SiteChange what, const SiteFlags& flags) {
     site.address = settings::text_of(*address);
   }
   if (!flags.key.empty()) {
-    const auto key = settings::parse_public_key(flags.key);
-    if (!key)
-      return bad_value("--key: expected the 40 characters that `vigie key show FILE` prints");
+    const auto key = public_key_argument("--key", flags.key);
+    if (!key) return key.error();
     site.node_key = *key;
   }
   site.id = {static_cast<std::uint16_t>(flags.id)};

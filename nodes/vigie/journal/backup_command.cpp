@@ -6,6 +6,7 @@
 #include "messages/support/timestamps.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/options.hpp"
+#include "nodes/vigie/common/public_key_argument.hpp"
 #include "nodes/vigie/journal/backup_records.hpp"
 #include "nodes/vigie/journal/centre_keys.hpp"
 #include "nodes/vigie/journal/encrypted_stream.hpp"

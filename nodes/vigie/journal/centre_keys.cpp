@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "config/settings/values.hpp"
 #include "nodes/link/curve.hpp"
 #include "nodes/vigie/journal/single_node_recovery.hpp"
 
@@ -35,15 +34,6 @@ void check_peer_key(const Directory& directory, const CentreKey& peer, RecoveryK
 }
 
 }  // namespace
-
-Result<PublicKey> public_key_argument(const std::string& flag, const std::string& typed) {
-  if (const auto key = settings::parse_public_key(typed)) return *key;
-  auto read = link::read_public_key_file(typed);
-  if (read || read.error().code != Errc::not_found) return read;
-  return bad_value(flag + ' ' + typed +
-                   ": expected a public key (40 characters, in single quotes) or a file that "
-                   "contains one");
-}
 
 std::optional<settings::SiteSettings> settings_of_data(const std::filesystem::path& data) {
   for (const std::filesystem::path& file :

@@ -21,10 +21,6 @@ struct CentreKey {
   PublicKey key{};
 };
 
-/// Reads an argument that is a public key, or a file that contains one.
-/// @errors Errc::bad_value: neither; names `flag`. As link::read_public_key_file().
-Result<PublicKey> public_key_argument(const std::string& flag, const std::string& typed);
-
 /// The valid settings whose `data_dir` is `data`: `site.toml` beside it, or the packaged file.
 std::optional<settings::SiteSettings> settings_of_data(const std::filesystem::path& data);
 

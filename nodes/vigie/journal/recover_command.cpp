@@ -14,6 +14,7 @@
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/options.hpp"
+#include "nodes/vigie/common/public_key_argument.hpp"
 #include "nodes/vigie/journal/centre_keys.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
 #include "nodes/vigie/journal/single_node_recovery.hpp"

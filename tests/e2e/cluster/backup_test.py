@@ -5,6 +5,7 @@ import re
 import shutil
 import subprocess
 import time
+import uuid
 from pathlib import Path
 
 import pytest
@@ -63,6 +64,17 @@ class Backup(Case):
         self.nodes.spawn(site)
         self.nodes.vigie("site", "promote", site, "--wait", "50")
         self.assertEqual(self.row(site)["member"], "voter")
+
+    def test_a_path_of_40_characters_is_not_taken_for_a_key(self):
+        nodes = self.nodes
+        folder = f"/tmp/vigie-{uuid.uuid4().hex[:16]}/"  # only characters that a key can have
+        os.mkdir(folder)
+        self.addCleanup(shutil.rmtree, folder)
+        key, missing, file = folder.ljust(40, "k"), folder.ljust(40, "m"), nodes.path("made")
+        nodes.vigie("key", "new", key, config=None)
+        self.refuse(65, "backup", nodes.path("lyon"), file, "--to", missing)
+        nodes.vigie("backup", nodes.path("lyon"), file, "--to", key, config=None)
+        nodes.vigie("restore", file, nodes.path("restored"), "--key", key, config=None)
 
     def test_all_centres_are_lost_and_a_backup_goes_on(self):
         nodes, exams = self.nodes, self.exams()
