@@ -5,7 +5,6 @@
 #include <functional>
 #include <optional>
 #include <random>
-#include <utility>
 
 #include "actors/core/delivery/report_message.hpp"
 #include "actors/core/delivery/report_printing.hpp"
@@ -181,8 +180,11 @@ TEST(Identities, TwoOldFilesCannotReviveARevokedKeyFromLevelTwelve) {
 TEST(Identities, ACentreCannotRejoinWithItsRevokedKey) {
   Night night;
   ChangeSite rejoin{SiteChange::rejoin, *night.room.directory().site(marseille)};
-  const PublicKey stolen = std::exchange(rejoin.site.node_key, {9, 9});
-  ASSERT_EQ(administer(night, rejoin).code, Errc::ok);
+  const PublicKey stolen{8, 8}, next{9, 9};
+  for (const PublicKey& key : {stolen, next}) {
+    rejoin.site.node_key = key;
+    ASSERT_EQ(administer(night, rejoin).code, Errc::ok);
+  }
   rejoin.site.node_key = stolen;
   EXPECT_EQ(administer(night, rejoin).code, Errc::bad_value);
   EXPECT_TRUE(night.room.directory().key_with(stolen)->revoked);
