@@ -102,7 +102,9 @@ TEST_F(Protocols, TheUsualSpellingsOfAVitalProcedureAreVital) {
                                 "AVC-TDM v3",
                                 "^Scanner AVC + TSA",
                                 "^Angioscanner TSA alerte AVC",
-                                "^Scanner AVC + TSA, bilan initial"})
+                                "^Scanner AVC + TSA, bilan initial",
+                                "^Scanner AVC + TSA, bilan lésionnel",
+                                "^Scanner AVC + TSA, bilan d'hémiplégie brutale"})
     EXPECT_EQ(cue(procedure, "Perte de contrôle du véhicule"), VitalCue::procedure) << procedure;
 }
 
