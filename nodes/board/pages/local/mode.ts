@@ -1,7 +1,7 @@
 // What a page knows about a centre that works alone. Pure.
 
 import {tr} from '../common/labels';
-import type {LinkState, Row} from '../common/types';
+import type {Exam, LinkState, Row} from '../common/types';
 import './labels';
 
 type Service = Pick<LinkState, 'local' | 'majority'>;
@@ -27,6 +27,18 @@ export function isFromSharedCopy(state: Service, exam: Placed) {
 export function preliminaryWarning(state: Service, exam: Placed) {
   if (exam.flags.includes('goes_preliminary') || exam.flags.includes('moved')) return 'local_preliminary';
   return isFromSharedCopy(state, exam) ? 'local_preliminary_stored' : '';
+}
+
+/**
+ * An exam returns together with its further readings, once its reader has finished. The other readers
+ * already work in the shared room by then, so none of them is offered a further reading that still waits.
+ */
+export function delaysFurtherReading(
+  {local}: Pick<LinkState, 'local'>,
+  exam: Placed & Pick<Exam, 'opinions'>,
+) {
+  const hasWaitingReading = !!exam.opinions?.some(({state}) => state === 'READY');
+  return local?.state === 'returning' && isInLocalRoom(exam) && hasWaitingReading;
 }
 
 export function phonePrompt(phone?: string) {

@@ -1,5 +1,6 @@
 // What an exam's view and a report's editor say because of a cut.
 
+import {useAlarm} from '../common/alarms';
 import type {KeptReports, StoredExams} from '../common/api_types';
 import {tr} from '../common/labels';
 import {call, withReason, type Link} from '../common/link';
@@ -9,7 +10,7 @@ import type {Card, Exam, Json, Report} from '../common/types';
 import {ReportTexts} from '../exam/brief';
 import {warnUnsent} from '../exam/unsent_notices';
 import {WithPhones} from '../worklist/columns';
-import {isFromSharedCopy, phonePrompt, preliminaryWarning, worksAlone} from './mode';
+import {delaysFurtherReading, isFromSharedCopy, phonePrompt, preliminaryWarning, worksAlone} from './mode';
 import {StoredMessages} from './stored_changes';
 
 export function useCallbackPhone(exam: Card | Exam) {
@@ -29,6 +30,17 @@ export function PreliminaryWarning({exam, link}: {exam: Card | Exam; link: Link}
       </p>
       <StoredMessages exam={exam} />
     </>
+  );
+}
+
+export function FurtherReadingWarning({exam, link}: {exam: Exam; link: Link}) {
+  const isDelayed = delaysFurtherReading(useLinkState(link), exam);
+  useAlarm(isDelayed ? tr('local_further_reading') : '', 'once', exam.exam, exam);
+  if (!isDelayed) return null;
+  return (
+    <p className="callout" role="alert" data-region="further-reading">
+      <b>{tr('local_further_reading')}.</b> {tr('local_further_reading_how')}
+    </p>
   );
 }
 

@@ -22,7 +22,7 @@ import {Texts} from '../exam/reports';
 import {Deadline} from '../exam/timeline';
 import {imageChange, type ImageChange} from '../exam/viewer';
 import {useFollowingViewer, useOtherViewed} from '../exam/viewer_windows';
-import {PreliminaryWarning} from '../local/reports';
+import {FurtherReadingWarning, PreliminaryWarning} from '../local/reports';
 import {causesOf, deferralsOf} from '../waits/causes';
 import {CriticalLine} from '../waits/critical_line';
 import {InjectionWarning, Instructions} from '../waits/instructions';
@@ -98,6 +98,7 @@ export function Reading(props: ReadingProps) {
           )}
           {isAssigned && <Returned exam={details} />}
           {known && !exam.parent && <PreliminaryWarning exam={exam} link={link} />}
+          {details && isAssigned && !exam.parent && <FurtherReadingWarning exam={details} link={link} />}
           {exam.flags.includes('undelivered') && (
             <p className="callout" role="alert">
               {tr('reader_undelivered')}

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import {preliminaryWarning} from 'pages/local/mode';
+import {delaysFurtherReading, preliminaryWarning} from 'pages/local/mode';
 
 const local = {site: 'reunion', state: 'open' as const, is_active: true, since: 1, shared_as_of: 1};
 const alone = {local, majority: false};
@@ -24,4 +24,13 @@ test('in a later cut, an exam that was imported is a shared one', () => {
   assert.equal(warning({epoch: {origin: 0, index: 0}, local_exam: 'B'}), 'local_preliminary_stored');
   assert.equal(warning({epoch: {origin: '1799', index: '3'}}), '');
   assert.equal(warning({epoch: {origin: 0, index: 0}, local_exam: 'A'}), '');
+});
+
+test('a reader delays a further reading only while it waits in a local room that is returning', () => {
+  const delays = (room, flags, state) =>
+    delaysFurtherReading({local: {...local, state: room}}, {flags, opinions: [{state}]});
+  assert.equal(delays('returning', ['local'], 'READY'), true);
+  assert.equal(delays('open', ['local'], 'READY'), false);
+  assert.equal(delays('returning', [], 'READY'), false);
+  assert.equal(delays('returning', ['local'], 'READING'), false);
 });
