@@ -554,7 +554,7 @@ void check_size(const Directory& directory, Problems& problems) {
     return problems.add(1, "directory",
                         std::to_string((bytes.size() + 1023) / 1024) + " KiB when encoded",
                         "up to " + std::to_string(limits::directory_bytes / 1024) +
-                            " KiB: remove former staff, old keys and past shifts");
+                            " KiB: remove former staff, expired keys and past shifts");
   }
   if (const auto decoded = codec::decode_directory(bytes); !decoded) {
     problems.add(1, "directory", "a value that is too long in " + decoded.error().what,

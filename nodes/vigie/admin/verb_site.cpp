@@ -179,7 +179,7 @@ void add_site(CLI::App& app, Globals& globals, int& code) {
                              "add a centre as a learner, which receives the log but does not vote");
   add_required(*add, "CENTRE", a->name,
                "NAME=HOST:PORT: its name, and the address at which the other nodes reach it");
-  add_required(*add, "--key", a->key, "its public key (`vigie key show`)");
+  add_required(*add, "--key", a->key, "its public key (`vigie key show`), or a file with it");
   add_required(*add, "--code", a->code, "three letters that start its exam numbers");
   add->add_option("--id", a->id, "its number, as in its site.toml (default: the next free one)")
       ->check(CLI::Range(1, 64));
@@ -198,7 +198,7 @@ void add_site(CLI::App& app, Globals& globals, int& code) {
       make(SiteChange::rejoin, "rejoin",
            "readmit a centre that lost its data, as a learner\nSee ops/docs/runbook-rejoin.md");
   add_required(*rejoin, "NAME", r->name, "the site");
-  rejoin->add_option("--key", r->key, "its new public key, if it has one");
+  rejoin->add_option("--key", r->key, "its new public key, if it has one, or a file with it");
   rejoin->add_option("--address", r->address, "HOST:PORT, if it moved");
   auto* move = site->add_subcommand(
       "move",

@@ -177,6 +177,16 @@ TEST(Identities, TwoOldFilesCannotReviveARevokedKeyFromLevelTwelve) {
   }
 }
 
+TEST(Identities, KeptRevocationsCannotExceedTheLimitOfKeys) {
+  Directory live = Night().room.directory();
+  Directory file = live;
+  for (std::uint32_t id = 10'000; live.keys.size() < limits::keys_count; ++id) {
+    const PublicKey key{static_cast<std::uint8_t>(id), static_cast<std::uint8_t>(id >> 8), 7, 7};
+    live.keys.emplace_back(Key{{id}, key, p_mia, {}}).revoked = true;
+  }
+  file.keys.push_back({{9999}, {8, 8}, p_mia, {}});
+  EXPECT_EQ(keep_history(live, file, level_max, {}).error().code, Errc::limit_reached);
+}
 TEST(Identities, ACentreCannotRejoinWithItsRevokedKey) {
   Night night;
   ChangeSite rejoin{SiteChange::rejoin, *night.room.directory().site(marseille)};
