@@ -193,7 +193,8 @@ Answer on_change_site(Context& ctx, const ChangeSite& command) {
     change.site.works_alone = WorksAlone::confirm;
   }
   const Key* key = directory.key_with(command.site.node_key);
-  const bool gives_key = command.what == SiteChange::add || command.what == SiteChange::rejoin;
+  const bool gives_key = (command.what == SiteChange::add || command.what == SiteChange::rejoin) &&
+                         command.site.node_key != PublicKey{};
   if (gives_key && key && key->revoked && levels::keeps_revocations(ctx.level()))
     return refuse(bad_value("this key is permanently revoked: generate a new key for the centre"));
   const auto said = change_site(directory, change);
