@@ -110,7 +110,10 @@ class Federation:
         known = self.directory()["key"]
         for kind, (prefix, roles) in ACCOUNTS.items():
             person = f"{prefix}-{centre.name}"
-            if any(key["key"] == keys[kind] for key in known):
+            if listed := next((key for key in known if key["key"] == keys[kind]), None):
+                if listed.get("revoked"):
+                    echo(f"WARNING: at {centre.name}, the {kind} key is revoked, and another machine's may "
+                         "be valid: see 'Rejoin on a new machine' in ops/docs/runbook-rejoin.md")
                 continue
             for key in known:
                 if key.get("person") == person and not key.get("revoked"):

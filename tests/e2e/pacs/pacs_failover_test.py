@@ -86,5 +86,9 @@ class LostMachine(EndToEnd):
         self.administrator.authorise(self.centres[0], {"gateway": ""})
         self.assertEqual([key["person"] for key in self.administrator.directory()["key"]
                           if key.get("revoked")], ["vigie-pacs-lyon"])
+        revoked = system.public_key(Path(self.service.path("pacs-lyon.key")))
+        with mock.patch("installer.federation.echo") as echo:
+            self.administrator.authorise(self.centres[0], {"gateway": revoked})
+        self.assertIn("at lyon, the gateway key is revoked", echo.call_args.args[0])
         self.read_study(engine)
         self.assertNotIn("study_refused", self.service.log("pacs-bordeaux"))
