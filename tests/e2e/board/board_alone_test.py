@@ -157,7 +157,7 @@ class WorkingAlone(EndToEnd):
         self.assertIn("pendant la coupure", page.run(DRAFT))
         self.assertNotIn("aucun collègue", page.shown())
         reader.do("ask_read", "reader", exam=local, purpose="opinion", question="Thrombose ?")
-        self.sees("aucun collègue ne la recevra avant votre signature", "further_reading")
+        self.sees("aucun collègue ne la recevra tant que vous le gardez", "further_reading")
         self.press("Relire et signer", "Signer et envoyer")
         wait_for_state(nodes, SITE, "closed")
         self.sees("fin de l’autonomie", "ended")

@@ -34,10 +34,13 @@ addTexts({
   ],
   local_returning: ['{0} EST DE NOUVEAU EN SERVICE.', '{0} IS BACK IN SERVICE.'],
   local_returning_how: ['Tous les centres lisent ses demandes.', 'All centres read its requests.'],
-  local_further_reading: ['Lecture demandée sans lecteur', 'Requested reading has no reader'],
+  local_further_reading: [
+    'Une autre lecture de cet examen attend',
+    'Another reading of this exam is waiting',
+  ],
   local_further_reading_how: [
-    'Cet examen est encore en salle locale : aucun collègue ne la recevra avant votre signature. Si elle ne peut pas attendre, téléphonez à un collègue.',
-    'This exam is still in the local room: no colleague will get it until you sign. If it cannot wait, phone a colleague.',
+    'Il est encore en salle locale : aucun collègue ne la recevra tant que vous le gardez. Si elle ne peut pas attendre, téléphonez à un collègue.',
+    'The exam is still in the local room: no colleague will get that reading while you hold it. If it cannot wait, phone a colleague.',
   ],
   local_left: ['Salle locale : {0} examen(s), {1} message(s).', 'Local room: {0} exam(s), {1} message(s).'],
   local_empty: ['Salle locale vide.', 'The local room is empty.'],

@@ -30,7 +30,7 @@ export function preliminaryWarning(state: Service, exam: Placed) {
 }
 
 /**
- * An exam returns together with its further readings, once its reader has finished. The other readers
+ * An exam returns together with its further readings, once their readers have finished. The free readers
  * already work in the shared room by then, so none of them is offered a further reading that still waits.
  */
 export function delaysFurtherReading(

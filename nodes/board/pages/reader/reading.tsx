@@ -98,7 +98,7 @@ export function Reading(props: ReadingProps) {
           )}
           {isAssigned && <Returned exam={details} />}
           {known && !exam.parent && <PreliminaryWarning exam={exam} link={link} />}
-          {details && isAssigned && !exam.parent && <FurtherReadingWarning exam={details} link={link} />}
+          {details && isAssigned && <FurtherReadingWarning exam={details} link={link} />}
           {exam.flags.includes('undelivered') && (
             <p className="callout" role="alert">
               {tr('reader_undelivered')}
