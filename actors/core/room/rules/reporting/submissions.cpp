@@ -42,7 +42,9 @@ void return_to_author(Context& ctx, Exam& exam) {
     leave_hand(ctx, exam);
     return_to_waiting(ctx, exam);
     const bool is_on_duty = session && session->live && session->mode == ReaderMode::free;
-    if (is_on_duty && exam.urgency != Urgency::p0) reserve(ctx, exam, session->person);
+    // A reservation would replace the claim of a centre that has read the exam alone.
+    const bool may_reserve = exam.urgency != Urgency::p0 && !is_claimed_locally(exam);
+    if (is_on_duty && may_reserve) reserve(ctx, exam, session->person);
   }
   record(ctx, exam, EventKind::report_returned).session = session ? session->id : SessionId{};
 }
