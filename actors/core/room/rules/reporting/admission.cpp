@@ -38,6 +38,12 @@ bool is_same_text(const Report& one, const Report& other) {
   return one.author == other.author && one.text == other.text && one.critical == other.critical;
 }
 
+/// Signing the parent frees its reader, which can reassign the review within the same entry.
+bool has_signed_parent(const State& state, const Exam& review, const Report& text) {
+  const Exam* parent = is_open(review) ? state.exams().find(review.parent) : nullptr;
+  return parent && is_countersignature(*parent, text);
+}
+
 /// It alerts nobody, because its author has the reply.
 void record_held(Context& ctx, Exam& exam, Report text) {
   add_to_timeline(exam, {ctx.index, ctx.at, ctx.by, ctx.door,
@@ -131,8 +137,9 @@ Admission admission_of(const Attempt& ctx, const Exam& exam, const Report& repor
                        std::uint32_t revision) {
   if (report.kind == ReportKind::withdrawal) return Admission::sent;
   const bool is_waiting = exam.state == ExamState::ready || exam.state == ExamState::offered;
-  const bool has_exam =
-      holds(ctx, exam, report.epoch) || (is_waiting && exam.last_reader == ctx.by);
+  const bool has_exam = holds(ctx, exam, report.epoch) ||
+                        (is_waiting && exam.last_reader == ctx.by) ||
+                        has_signed_parent(ctx.state, exam, report);
   if (report.kind == ReportKind::final_ && !has_exam) return Admission::late;
   if (levels::holds_outdated_text(ctx.level()) && changes_since(exam, revision))
     return Admission::outdated;

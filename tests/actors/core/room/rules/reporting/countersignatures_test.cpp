@@ -1,4 +1,5 @@
 // A supervised reader's text, from its signature to its version (T60).
+#include "actors/core/room/rules/local_room.hpp"
 #include "tests/actors/core/room/rules/reporting/colleagues.hpp"
 
 namespace vigie::room::test {
@@ -47,6 +48,35 @@ TEST_F(Countersigned, AnOrdinaryReviewReturnsAsAnOfferToABusyAuthorOrToAnyReader
   EXPECT_TRUE(says("normal"));
   night.wait(night.room.directory().rules.reserve);
   EXPECT_EQ(take(anne), exam);
+}
+
+TEST_F(Countersigned, AReturnedReportStaysClaimedByTheCentreThatReadItAlone) {
+  start(bruno);
+  sign(bruno, exam, "normal");
+  const ExamId review = take(lea);
+  night.being_read("other", bruno);
+  const LocalClaim claim{
+      .exam = {1}, .shared = exam, .key = {}, .patient = {}, .reader = p_anne, .revision = {1}};
+  ASSERT_EQ(night.node(marseille, claim_command({claim})).code, Errc::ok);
+  sign(lea, review, "agreed");
+  EXPECT_EQ(night.exam(exam).state, ExamState::ready);
+  EXPECT_TRUE(is_claimed_locally(night.exam(exam)));
+}
+
+TEST_F(Countersigned, ASuspendedReviewEndsWithItsCountersignature) {
+  start(lea);
+  const ExamId region = ask(lea, Purpose::region);
+  sign(bruno, take(bruno), "spleen");
+  ASSERT_TRUE(is_final(night.exam(region).state));
+  sign(lea, exam, "normal head");
+  const ExamId review = take(lea);
+  const Epoch epoch = night.exam(review).epoch;
+  ASSERT_EQ(lea.say(Suspend{review, epoch}).code, Errc::ok);
+  const Report shown = draft(review);
+  EXPECT_EQ(lea.say(Sign{review, epoch, {++id}, shown.text, "", 0, {}, shown.index}).code,
+            Errc::ok);
+  EXPECT_TRUE(is_final(night.exam(exam).state) && is_final(night.exam(review).state));
+  EXPECT_FALSE(lea.in_hand());
 }
 
 TEST_F(Countersigned, HeldAddendaBecomeOneVersionAfterTheirAuthorHasLeft) {
