@@ -9,11 +9,10 @@
 #include <utility>
 
 #include "messages/hl7/syntax/ack.hpp"
+#include "messages/types/protocol/access.hpp"
 
 namespace vigie::delivery {
 namespace {
-
-constexpr const char* silence = "no answer in time";
 
 constexpr int doublings_max = 20;
 constexpr BootTime never{std::numeric_limits<std::int64_t>::max()};
@@ -150,7 +149,7 @@ void DeliveryQueue::drop_before(const std::string& id, Steps& out) {
     } else {
       const bool was_rejected = !report->rejection.empty();
       settle(report, SendOutcome::failed, was_rejected ? "superseded" : "none",
-             was_rejected ? report->rejection : silence, out);
+             was_rejected ? report->rejection : std::string(unanswered_detail), out);
       report = reports_.begin();
     }
   }
@@ -167,7 +166,8 @@ void DeliveryQueue::answered(const hl7::AckReading& ack, BootTime now, Steps& ou
   const auto on_its_way = std::find_if(reports_.begin(), reports_.end(),
                                        [](const Report& r) { return r.stage != Stage::waiting; });
   if (ack.meaning == hl7::AckClass::mismatch) {
-    if (on_its_way != reports_.end()) hang_up("the reply is not an HL7 acknowledgement", now, out);
+    if (on_its_way != reports_.end())
+      hang_up({"the reply is not an HL7 acknowledgement"}, now, out);
   } else if (const Place named = one_each_ ? on_its_way : find(ack.control_id);
              named != reports_.end()) {
     last_answer_at_ = used_at_ = now;
@@ -212,7 +212,7 @@ void DeliveryQueue::take_rejection(Place report, const hl7::AckReading& ack, Boo
   if (report->stage == Stage::committed && !asks_for_retry(ack))
     return settle(report, SendOutcome::refused_after_commit, answer_of(ack), detail_of(ack), out);
   report->rejection = detail_of(ack);
-  set_aside(*report, answer_of(ack), now, out);
+  set_aside(*report, {answer_of(ack)}, now, out);
 }
 
 /// Whose answer it was cannot be known here. All go again at once, each alone on its connection.
@@ -228,7 +228,7 @@ void DeliveryQueue::misnamed(BootTime now, Steps& out) {
 
 void DeliveryQueue::lost(std::string why, BootTime now, Steps& out) {
   if (line_ == Line::open) {
-    end_line(why, now, out);
+    end_line({why}, now, out);
   } else {
     line_ = Line::closed;
     if (unreachable_.times == 0) out.emplace_back(Unreachable{std::move(why)});
@@ -256,6 +256,7 @@ void DeliveryQueue::give_up_waiting(BootTime now, Steps& out) {
     report = std::find_if(report, reports_.end(), is_over);
     if (report == reports_.end()) return;
     used_at_ = now;
+    const Failure silence{std::string(unanswered_detail), true};
     if (report->stage == Stage::committed) {
       settle(report, SendOutcome::delivered, "CA", "CA", out);
       if (one_each_) return hang_up({}, now, out);
@@ -289,21 +290,21 @@ void DeliveryQueue::settle(Place report, SendOutcome outcome, std::string answer
   reports_.erase(report);
 }
 
-void DeliveryQueue::set_aside(Report& report, const std::string& why, BootTime now, Steps& out) {
+void DeliveryQueue::set_aside(Report& report, const Failure& why, BootTime now, Steps& out) {
   report.stage = Stage::waiting;
   report.due = report.trouble.again_at(now, timeouts_, timeouts_.backoff_max);
-  report.gives_way |= why == silence || report.trouble.times >= tries_before_fault;
-  out.emplace_back(SetAside{report.id, why, report.gives_way, report.rejection});
+  report.gives_way |= why.is_silence || report.trouble.times >= tries_before_fault;
+  out.emplace_back(SetAside{report.id, why.detail, report.gives_way, report.rejection});
 }
 
 /// @param why Of what has no answer yet.
-void DeliveryQueue::hang_up(const std::string& why, BootTime now, Steps& out) {
+void DeliveryQueue::hang_up(const Failure& why, BootTime now, Steps& out) {
   end_line(why, now, out);
   out.emplace_back(HangUp{});
 }
 
 /// After a commit answer the end of the connection is silence: a delivery.
-void DeliveryQueue::end_line(const std::string& why, BootTime now, Steps& out) {
+void DeliveryQueue::end_line(const Failure& why, BootTime now, Steps& out) {
   line_ = Line::closed;
   for (std::size_t i = 0; i < reports_.size();) {
     Report& report = reports_[i];

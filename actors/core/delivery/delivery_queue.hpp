@@ -132,9 +132,14 @@ class DeliveryQueue {
   void give_up_waiting(BootTime now, Steps& out);
   void settle(Place report, SendOutcome outcome, std::string answer, std::string detail,
               Steps& out);
-  void set_aside(Report& report, const std::string& why, BootTime now, Steps& out);
-  void hang_up(const std::string& why, BootTime now, Steps& out);
-  void end_line(const std::string& why, BootTime now, Steps& out);
+  /// Why a report has no acknowledgement.
+  struct Failure {
+    std::string detail;
+    bool is_silence = false;
+  };
+  void set_aside(Report& report, const Failure& why, BootTime now, Steps& out);
+  void hang_up(const Failure& why, BootTime now, Steps& out);
+  void end_line(const Failure& why, BootTime now, Steps& out);
   Place find(std::string_view id);
 
   DeliveryTimeouts timeouts_;

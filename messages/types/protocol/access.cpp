@@ -141,7 +141,7 @@ std::string_view delivery_code(std::string_view detail) {
     if (first == code) return first;
   }
   // What the node itself notes when it has no answer: a timeout, or the name of an Errc.
-  const bool is_own = detail == "no answer in time" ||
+  const bool is_own = detail == unanswered_detail ||
                       detail.find_first_not_of("abcdefghijklmnopqrstuvwxyz_") == detail.npos;
   return is_own ? detail : std::string_view();
 }

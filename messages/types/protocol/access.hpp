@@ -58,6 +58,8 @@ Viewer viewer_of(const Directory& directory, const Person& person, Set<Role> rol
 Result<Viewer> viewer_of(const Directory& directory, const PublicKey& key, UtcTime now,
                          PersonId on_behalf = {});
 
+/// Delivery::detail after a timeout. It is stored, so its wording is frozen.
+inline constexpr std::string_view unanswered_detail = "no answer in time";
 /// Delivery::detail without the hospital's own words, which may name the patient: "AE".
 std::string_view delivery_code(std::string_view detail);
 

@@ -16,6 +16,7 @@ namespace {
 
 /// In the place of an ExamTransfer's format number.
 constexpr std::uint32_t claims_format = 101;
+/// Stored, and compared by settle_claim(): its wording is frozen.
 constexpr std::string_view expiry_note =
     "lu ou annulé en autonomie, mais non transféré : il peut de nouveau être proposé";
 

@@ -85,6 +85,7 @@ Refusal check_dose(const Exam& exam) {
 }
 
 /// Once for each cause, however many messages report the scan.
+/// @param cause Stored as the note that identifies it: its wording is frozen.
 void open_scan_task(Context& ctx, Exam& exam, const char* cause) {
   if (std::ranges::count(exam.notes, cause, &Note::text) > 0) return;
   note(ctx, exam, EventKind::acquisition_reported, cause);
