@@ -242,23 +242,25 @@ RECORD(PeerHeader, schema::PeerFrame,
   VALUE(generation, Generation)
   VALUE(transport, Transport))
 
+// Most frames have one of these lists, and reading an absent one costs more than testing for it.
 RECORD(PeerFrame, schema::PeerFrame,
   FLAT(header)
-  OMIT_EMPTY(LIST_OF(raft, Raft, messages_per_frame,
-                     write(list[i], x.raft[i]), read_raft(list[i], x.raft)))
-  OMIT_EMPTY(DATA_LIST(proposals, Proposals, messages_per_frame, limits::large_entry_bytes,
-                       Proposal))
-  OMIT_EMPTY(VALUES(proposal_checksums, ProposalChecksums, x.proposals.size()))
+  IF_PRESENT(Raft, OMIT_EMPTY(LIST_OF(raft, Raft, messages_per_frame,
+                                      write(list[i], x.raft[i]), read_raft(list[i], x.raft))))
+  IF_PRESENT(Proposals, OMIT_EMPTY(DATA_LIST(proposals, Proposals, messages_per_frame,
+                                             limits::large_entry_bytes, Proposal)))
+  IF_PRESENT(ProposalChecksums,
+             OMIT_EMPTY(VALUES(proposal_checksums, ProposalChecksums, x.proposals.size())))
   OPTIONAL(flow, Flow)
   OPTIONAL(piece, Piece)
   OPTIONAL(relayed, Relayed)
-  OMIT_EMPTY(LIST(renewals, Renewals, messages_per_frame))
-  OMIT_EMPTY(LIST(renewal_acks, RenewalAcks, messages_per_frame))
+  IF_PRESENT(Renewals, OMIT_EMPTY(LIST(renewals, Renewals, messages_per_frame)))
+  IF_PRESENT(RenewalAcks, OMIT_EMPTY(LIST(renewal_acks, RenewalAcks, messages_per_frame)))
   OPTIONAL(status, Status)
   OPTIONAL(archive_wish, ArchiveWish)
   OPTIONAL(archive_chunk, ArchiveChunk)
-  OMIT_EMPTY(VALUES(reads, Reads, messages_per_frame))
-  OMIT_EMPTY(LIST(read_states, ReadStates, messages_per_frame)))
+  IF_PRESENT(Reads, OMIT_EMPTY(VALUES(reads, Reads, messages_per_frame)))
+  IF_PRESENT(ReadStates, OMIT_EMPTY(LIST(read_states, ReadStates, messages_per_frame))))
 // clang-format on
 
 static void read_frame(schema::PeerFrame::Reader root, PeerFrame& frame) { read(root, frame); }

@@ -118,7 +118,7 @@ Exam summary_of(const Exam& exam) {
   return summary;
 }
 
-Entry entry_of(Exam summary, LogIndex archived_at) {
+Entry entry_of(Exam&& summary, LogIndex archived_at) {
   Patient patient = indexed_patient(hl7::unsealed(std::exchange(summary.request.sealed, {})));
   return {std::move(summary), std::move(patient), archived_at};
 }

@@ -39,7 +39,7 @@ struct Entry {
 /// the dispatch thread: it leaves out reports' texts and does not parse the patient payload.
 Exam summary_of(const Exam& exam);
 /// @param summary From summary_of(); or the whole exam, if only its row and terms are kept.
-Entry entry_of(Exam summary, LogIndex archived_at);
+Entry entry_of(Exam&& summary, LogIndex archived_at);
 
 /// One letter that names the field, then the normalised value. It contains no zero byte.
 using Term = std::string;
