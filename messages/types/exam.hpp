@@ -458,6 +458,8 @@ struct Exam {
   HazardTopics hazards = {};  ///< of its order, whether or not they bear on its protocol
   VitalCue vital_cue = VitalCue::none;
   bool has_only_similar_twins = false;  ///< its task phoned_before is for a mere resemblance
+  /// Of the reading that its move from a local room interrupted, until that reading ends (T39).
+  Epoch interrupted_epoch;
   bool operator==(const Exam&) const = default;
 };
 

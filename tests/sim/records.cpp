@@ -175,7 +175,9 @@ void Records::committed(LogIndex index, FedTime at, const Proposal* proposal) {
       const auto transfer = room::read_transfer(record);
       if (!transfer) continue;
       for (const Exam& exam : transfer->exams) {
-        entry.imported.push_back({exam.id, exam.local.shared, exam.request.key, exam.state});
+        entry.imported.push_back(
+            {exam.id, exam.local.shared, exam.request.key, exam.state,
+             exam.interrupted_epoch == Epoch{} ? PersonId{} : exam.last_reader});
         for (const Report& report : exam.reports) {
           if (report.kind != ReportKind::preliminary) transferred_.insert(report.id);
         }

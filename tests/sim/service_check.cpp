@@ -22,8 +22,9 @@ constexpr Time slow_disks_remembered = 60 * second;
 std::string centre_text(SiteId site) { return "centre " + std::to_string(site.value); }
 
 /// An exam moves with its child readings. While a local reader does a mandatory one, nobody can
-/// sign the exam, and a move would only restart that reading.
+/// sign the exam, and below level 12 a move would only restart that reading.
 bool is_under_mandatory_reading(const room::State& local, const Exam& exam) {
+  if (local.scalars().level >= Level{12}) return false;
   return std::ranges::any_of(exam.children, [&](ExamId id) {
     const Exam* child = local.exams().find(id);
     return child && child->is_mandatory && child->state == ExamState::reading;

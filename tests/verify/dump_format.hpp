@@ -12,7 +12,8 @@
 //      index, text}], acked: [version, ...]}; closed 0: open at the snapshot. With `erased: true`
 //      only exam, number, establishment and closed are known
 //      `local`, if present: the local exams that it was, or that were joined to it
-//   m  as x, of an exam in an ImportExams entry, with `import` (the entry's index) and `copy_of`
+//   m  as x, of an exam in an ImportExams entry, with `import` (the entry's index), `copy_of`
+//      and perhaps `interrupted_reader`
 //   a  an archive record: u64 index, u64 exam, its blank (which has its hash, so that a node
 //      that has erased it compares equal to one that has not yet)
 //   z  the end: u64 number of frames before it

@@ -94,7 +94,7 @@ void take_log(const Journals& journals, linear::History& out) {
   for (const ExamRecord& exam : journals.local_exams()) {
     if (!exam.import || exam.import.value > out.log.size()) continue;
     out.log[exam.import.value - 1].imported.push_back(
-        {exam.exam, exam.copy_of, exam.key, exam.state});
+        {exam.exam, exam.copy_of, exam.key, exam.state, exam.interrupted_reader});
   }
 }
 

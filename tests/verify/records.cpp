@@ -73,6 +73,7 @@ Result<void> Records::take_exam(const std::string& body) {
     for (const json& id : said.value("local", json::array())) record.local.push_back({whole(id)});
     record.import = {said.value("import", std::uint64_t{0})};
     record.copy_of = {said.value("copy_of", std::uint64_t{0})};
+    record.interrupted_reader = {said.value("interrupted_reader", std::uint32_t{0})};
     if (record.import) {
       imports.push_back(std::move(record));
     } else {

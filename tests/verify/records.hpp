@@ -41,6 +41,7 @@ struct ExamRecord {
   // Of an exam in an ImportExams entry:
   LogIndex import;
   ExamId copy_of;
+  PersonId interrupted_reader;
 
   bool changed_at(LogIndex index) const;
   const RecordedReport* report(ReportId id) const;

@@ -156,8 +156,14 @@ class WorkingAlone(EndToEnd):
         self.sees("Elle ferme une fois vide", "returning")
         self.assertIn("pendant la coupure", page.run(DRAFT))
         self.assertNotIn("aucun collègue", page.shown())
+        self.press("Pause après celui-ci")
+        wait_until("the pause", lambda: reader.ask("reader")["mode"] == "away", TIMEOUT)
         reader.do("ask_read", "reader", exam=local, purpose="opinion", question="Thrombose ?")
         self.sees("aucun collègue ne la recevra tant que vous le gardez", "further_reading")
+        self.press("Pause après celui-ci")
+        self.continues_in_the_shared_room(local, "pendant la coupure")
+        remote.type("libre")
+        remote.hears("reading", TIMEOUT, exam=reader.ask("exams/" + local)["opinions"][0]["exam"])
         self.press("Relire et signer", "Signer et envoyer")
         wait_for_state(nodes, SITE, "closed")
         self.sees("fin de l’autonomie", "ended")
@@ -184,6 +190,44 @@ class WorkingAlone(EndToEnd):
         nodes.kill9(SITE)
         self.sees("LE CENTRE NE RÉPOND PLUS", "silent")
         self.assertNotIn("est gardé ici", page.find("LE CENTRE", ".banner").text)
+
+    def continues_in_the_shared_room(self, exam, text):
+        """The reader has no offer to accept."""
+        def is_held_there():
+            card = self.api(READER).ask("reader").get("card", {})
+            return card.get("state") == "READING" and not int(card["epoch"].get("origin", 0))
+        wait_until("the reading to continue", is_held_there, TIMEOUT)
+        workplace = f"return !!document.querySelector('[data-region=reading][data-exam={exam}]')"
+        self.page.wait("the text", lambda: self.page.run(workplace) and text in self.page.run(DRAFT), TIMEOUT)
+        self.assertNotIn("plus attribué", self.page.shown())
+
+    def test_a_copy_that_holds_back_a_region_returns_with_its_reader_and_their_text(self):
+        nodes, page = self.nodes, self.at(READER)
+        shared = self.ready_stroke("SPLIT")
+        nodes.work_alone()
+        self.sees("FONCTIONNE EN AUTONOMIE")
+        self.press("Recevoir un examen")
+        reader = self.api(READER)
+        copy = reader.do("read_here", "reader", exam=shared, reason="AVC")["exam"]
+        self.accept_and_write(copy, "commencé seul")
+        region = reader.do("ask_read", "reader", exam=copy, purpose="region", region="neck", question="TSA")
+
+        nodes.repair()
+        self.sees("Ouvrir " + shared, "renumbered")
+        self.assertIn("commencé seul", page.run(DRAFT))
+        self.press("Ouvrir " + shared)
+        self.continues_in_the_shared_room(shared, "commencé seul")
+        self.sees(shared, "continued")
+        remote = nodes.desk("read", REMOTE_READER, "--accept-at-once")
+        remote.hears("reading", TIMEOUT, exam=region["exam"])
+        self.sign_and_pause(remote, "Pas de dissection.")
+        self.press("Relire et signer", "Signer et envoyer")
+        nodes.wait_for_report("SPLIT", "F")
+        report = reader.ask("exams/" + shared)["reports"][-1]["text"]
+        self.assertIn("commencé seul", report)
+        self.assertIn("Pas de dissection.", report)
+        wait_until("the drafts to go", lambda: not reader.ask("drafts?kind=all")["drafts"], TIMEOUT)
+        self.assertEqual(page.complaints(), [])
 
     def leave_and_return(self, reader, offered):
         """A stored report does not keep its absent author in the local room."""

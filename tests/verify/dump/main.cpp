@@ -111,6 +111,7 @@ class Dumper {
       for (const Exam& one : transfer->exams) {
         json said = json_of(one, {});
         said.update({{"import", entry.index.value}, {"copy_of", one.local.shared.value}});
+        if (one.interrupted_epoch != Epoch{}) said["interrupted_reader"] = one.last_reader.value;
         frame('m', said.dump(-1, ' ', false, json::error_handler_t::replace));
       }
     }

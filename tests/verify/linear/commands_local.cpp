@@ -9,6 +9,9 @@ void Model::take_imported(const Committed& entry) {
   for (const Imported& imported : entry.imported) {
     blur(imported.local, exams_[imported.local]);
     if (Exam* original = find(imported.copy_of)) blur(imported.copy_of, *original);
+    for (auto& [id, session] : sessions_) {
+      if (session.person && session.person == imported.interrupted_reader) blur_hand(session);
+    }
     if (imported.state == ExamState::cancelled) allow_stop_of_twins({{}, imported.key});
     const bool was_known = orders_.contains(imported.key);
     stop_following_order(imported.key);

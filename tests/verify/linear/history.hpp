@@ -85,6 +85,7 @@ struct Imported {
   ExamId copy_of;  ///< the shared exam that it was copied from; 0: none
   OrderKey key;
   ExamState state = ExamState::none;  ///< none: only a claim was imported
+  PersonId interrupted_reader = {};   ///< who gets it in place of any offer; 0: nobody
 };
 
 /// A committed entry. No proposal: a leader's no-op or a change of members.

@@ -121,6 +121,7 @@ ExamId create_imported(Context& ctx, const Arrival& arrival, const OrderRecord& 
   if (!copy.parent) register_order(ctx, copy, order);
   Exam& exam = insert_arrived(ctx, std::move(copy));
   end_move(ctx, exam);
+  keep_for_reader(ctx, exam, arrival.exam);
   exam.local = {};
   if (is_id_taken) exam.local.numbers = {arrival.exam.id};
   queue_unsettled_deliveries(ctx, exam, arrival);

@@ -401,6 +401,7 @@ void join_exam(Context& ctx, Exam& exam, const Arrival& arrival) {
   const bool waits_for_images =
       exam.state == ExamState::protocolled || exam.state == ExamState::acquiring;
   if (waits_for_images && exam.request.images_complete) make_ready(ctx, exam);
+  if (arrival.has_new(EventKind::exam_moved)) keep_for_reader(ctx, exam, local);
   if (!is_in_doubt) join_hazards(ctx, exam, shared, local);
   if (!is_in_doubt) join_late_text(ctx, exam, shared, local);
   join_deliveries(ctx, exam, arrival);

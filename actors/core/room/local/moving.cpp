@@ -6,9 +6,13 @@
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/reports.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
 
 namespace vigie::room {
 namespace {
+
+/// Whatever the directory's rules, an interrupted reader has this long to reach the shared room.
+constexpr Millis login_wait = 1_min;
 
 /// A report that is on its way is left to arrive, or the shared room's version could overtake it.
 bool is_being_delivered(const State& state, const Exam& exam) {
@@ -45,12 +49,30 @@ bool reader_can_finish(const State& state, const Exam& exam) {
            has_open_mandatory(state, exam));
 }
 
+/// Whether the shared room can give the exam straight back to its reader.
+bool can_continue_after_move(const State& state, const Exam& exam) {
+  if (!levels::returns_with_reader(state.scalars().level)) return false;
+  if (!is_being_read(exam) || is_submitted(exam)) return false;
+  const Session* reader = state.sessions().find(exam.reader_session);
+  // A program could be given another exam in between, and sign its text for that patient.
+  if (!reader || reader->accept == AcceptMode::automatic) return false;
+  // A reader who has asked for a pause is given nothing.
+  return reader->mode == ReaderMode::free;
+}
+
+/// Whether the family of `parent` stays until the reader of `held` has finished.
+bool awaits_reader(const State& state, const Exam& parent, const Exam& held) {
+  if (!reader_can_finish(state, held)) return false;
+  if (!can_continue_after_move(state, held)) return true;
+  // The free readers already work in the shared room, so nobody would take a reading that waits.
+  return std::ranges::count(family_of(state, parent), ExamState::ready, &Exam::state) == 0;
+}
+
 void hold_for_move(Context& ctx, Exam& exam) {
   exam.local.was_held = exam.state == ExamState::held;
   const ExamState stage = stage_of(exam);
-  if (in_hand_of(exam)) {
-    const auto kind =
-        is_in_hand(exam.state) ? EventKind::read_released : EventKind::offer_withdrawn;
+  if (in_hand_of(exam) || is_being_read(exam)) {
+    const auto kind = is_being_read(exam) ? EventKind::read_released : EventKind::offer_withdrawn;
     record_leaving(ctx, exam, kind, ExamState::held, "moved").session = exam.reader_session;
     leave_hand(ctx, exam);
   }
@@ -61,10 +83,13 @@ void hold_for_move(Context& ctx, Exam& exam) {
       stage == ExamState::in_regulation ? ExamState::requested : std::min(stage, ExamState::ready);
 }
 
-/// @return The session that had the exam or its offer; 0: none.
+/// @return The session that had the exam or its offer, and is now free for another; 0: none.
 SessionId mark_moved(Context& ctx, Exam& exam) {
-  const SessionId offered_to = in_hand_of(exam);
+  const bool is_interrupted = can_continue_after_move(ctx.state, exam);
+  const SessionId freed = is_interrupted ? SessionId{} : in_hand_of(exam);
+  const Epoch epoch = exam.epoch;
   if (is_open(exam)) hold_for_move(ctx, exam);
+  if (is_interrupted) exam.interrupted_epoch = epoch;
   if (!has(exam.flags, ExamFlag::goes_preliminary)) {
     exam.local.final_through = previous(next_version(exam));
   }
@@ -76,7 +101,13 @@ SessionId mark_moved(Context& ctx, Exam& exam) {
   set_flag(exam, ExamFlag::moved, true);
   record(ctx, exam, EventKind::exam_moved);
   ctx.state.reindex(exam);
-  return offered_to;
+  return freed;
+}
+
+bool has_same_images(const Exam& one, const Exam& other) {
+  const auto is_in_other = [&](const Study& study) { return linked_study(other, study.uid); };
+  return one.images == other.images && one.imaging.studies.size() == other.imaging.studies.size() &&
+         std::ranges::all_of(one.imaging.studies, is_in_other);
 }
 
 void remove_exam(Context& ctx, const Exam& exam) {
@@ -98,7 +129,7 @@ ReturnStep return_step(const State& local, const Exam& exam) {
   for (const Exam* one : family_of(local, exam)) {
     const bool awaits_delivery =
         is_being_delivered(local, *one) && !cannot_await_delivery(local, exam);
-    if (reader_can_finish(local, *one) || awaits_delivery) return ReturnStep::stay;
+    if (awaits_reader(local, exam, *one) || awaits_delivery) return ReturnStep::stay;
     if (!is_moved(*one)) step = ReturnStep::move;
   }
   return step;
@@ -113,10 +144,30 @@ void end_move(Context& ctx, Exam& exam) {
   if (stage >= ExamState::protocolled && exam.request.images_complete) make_ready(ctx, exam);
 }
 
+void keep_for_reader(Context& ctx, Exam& exam, const Exam& moved) {
+  if (moved.interrupted_epoch == Epoch{}) return;
+  const PersonId reader = moved.last_reader;
+  // Another reader has it, or a person has decided otherwise in this room.
+  const bool is_taken = exam.state != ExamState::ready || exam.reserved_for ||
+                        std::ranges::count(exam.excluded, reader) > 0;
+  // Their text is about another patient, side or procedure, or about other images.
+  const bool has_changed = is_other_exam(ctx, exam, moved) || !has_same_images(exam, moved);
+  if (is_taken || has_changed) return;
+  exam.last_reader = reader;
+  exam.interrupted_epoch = moved.interrupted_epoch;
+  reserve(ctx, exam, reader);
+  if (exam.reserved_for) exam.reserved_until = std::max(exam.reserved_until, ctx.at + login_wait);
+  ctx.to_give.push_back(exam.id);
+  const Session* session = ctx.state.session_of(reader, Role::reader);
+  if (session) withdraw_offer(ctx, session->id, "local");
+}
+
 void take_back(Context& ctx, Exam& exam) {
   if (!is_moved(exam)) return;
   if (!exam.parent) set_flag(exam, ExamFlag::goes_preliminary, true);
+  const Exam moved = exam;
   end_move(ctx, exam);
+  keep_for_reader(ctx, exam, moved);
   const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
   for (const Delivery& row : std::vector(exam.deliveries)) {
     if (hospital && row.version == protocol_message && row.detail == moved_detail &&

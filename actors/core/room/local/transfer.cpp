@@ -72,6 +72,7 @@ void detach_from_room(const Context& ctx, Exam& exam) {
   exam.claimed_until = exam.offered_until = exam.reserved_until = {};
   exam.reserved_for = {};
   exam.epoch = ctx.epoch();
+  exam.interrupted_epoch = {};
   exam.children.clear();
   exam.has_open_child = false;
   exam.submission = {};

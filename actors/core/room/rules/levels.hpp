@@ -337,5 +337,7 @@ constexpr bool settles_by_review(Level level) { return level >= Level{12}; }
 constexpr bool refusal_ends_cancel_request(Level level) { return level >= Level{12}; }
 /// A revoked key never becomes valid again (D22). See also keep_history().
 constexpr bool keeps_revocations(Level level) { return level >= Level{12}; }
+/// A local exam that holds back a waiting reading moves, and its reader continues (T39).
+constexpr bool returns_with_reader(Level level) { return level >= Level{12}; }
 
 }  // namespace vigie::room::levels

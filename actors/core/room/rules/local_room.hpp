@@ -33,7 +33,7 @@ ReadHere copy_confirmation(ExamId copy);
 bool may_go_final(const State& shared, SiteId site, const Request& request);
 
 enum class ReturnStep : std::uint8_t {
-  stay,   ///< a reader holds it, its report is about to be delivered, or it goes with its parent
+  stay,   ///< a reader finishes it, its report is about to be delivered, or it goes with its parent
   move,   ///< next: MoveExams
   import  ///< next: ImportExams, then RemoveExams
 };

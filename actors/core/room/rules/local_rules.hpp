@@ -13,6 +13,10 @@
 namespace vigie::room {
 
 inline bool is_moved(const Exam& exam) { return has(exam.flags, ExamFlag::moved); }
+/// Whether `epoch` names the current assignment. One that has moved also has its local name (T39).
+inline bool is_current_epoch(const Exam& exam, const Epoch& epoch) {
+  return epoch == exam.epoch || (epoch != Epoch{} && epoch == exam.interrupted_epoch);
+}
 /// Delivery::detail of a line that the local room has left to the shared room.
 inline constexpr std::string_view moved_detail = "moved";
 
@@ -49,11 +53,14 @@ inline constexpr std::string_view local_qualifier = "local room";
 // moving.cpp
 /// Clears the mark. An exam that waited goes on from where it was.
 void end_move(Context& ctx, Exam& exam);
-/// The same in the local room, where the exam's reports are preliminary from then on.
+/// Reserves `exam` for the reader whom the move of `moved` interrupted, if they can continue.
+void keep_for_reader(Context& ctx, Exam& exam, const Exam& moved);
+/// end_move() in the local room, where the exam's reports are preliminary from then on.
 void take_back(Context& ctx, Exam& exam);
 
 // conflicts.cpp
-/// Opens the duty head's task local_conflict, with a note. @param what French, no patient data.
+/// Opens the duty head's task local_conflict, with a note.
+/// @param what French, no patient data. An equal note is a repeat, so its wording is frozen.
 void open_conflict(Context& ctx, Exam& exam, std::string what);
 /// Sets ExamFlag::read_twice, and sends the event to each of `readers`.
 void notify_read_twice(Context& ctx, Exam& exam, std::vector<PersonId> readers);

@@ -378,7 +378,8 @@ void fields_and_tails(F& f, T& x) {
           x.possible_findings, priors, findings, x.late_text, x.checklist, x.awaits_feed,
           x.instructions_issued, x.to_hospital, x.deferrals, x.lifted_hold, x.critical_marks,
           x.has_open_child, x.answer_for, x.is_answer_unread, x.submission, x.regions,
-          x.countersignatures, x.hazards.bits, x.scan, x.vital_cue, x.has_only_similar_twins);
+          x.countersignatures, x.hazards.bits, x.scan, x.vital_cue, x.has_only_similar_twins,
+          x.interrupted_epoch);
 }
 
 }  // namespace

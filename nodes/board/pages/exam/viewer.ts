@@ -45,6 +45,19 @@ export interface ImageChange {
 const additions = ['ImagesAdded', 'StudyLinked'];
 const removals = ['StudyGone', 'StudyUnlinked'];
 
+type Timeline = {event: string; by?: string}[];
+const lastOf = (timeline: Timeline, event: string) => timeline.map((one) => one.event).lastIndexOf(event);
+
+/** Where the newest reading began, if it did so in a local room and went on without a new offer; else -1. */
+export function localStartOf(timeline: Timeline) {
+  const offer = lastOf(timeline, 'ReadOffered');
+  const first = timeline.findIndex(({event}, i) => i > offer && event === 'ReadAccepted');
+  const imported = timeline.findIndex(({event}, i) => i > first && event === 'ExamImported');
+  const last = lastOf(timeline, 'ReadAccepted');
+  const wasInterrupted = first >= 0 && imported >= 0 && imported < last;
+  return wasInterrupted && timeline[first].by === timeline[last].by ? first : -1;
+}
+
 /**
  * How the images have changed since the current reading began.
  * @param seenIndex the newest change that the reader has dealt with
@@ -53,7 +66,8 @@ export function imageChange(
   timeline: {index: number; at: string; event: string}[],
   seenIndex: number,
 ): ImageChange | null {
-  const start = timeline.map((one) => one.event).lastIndexOf('ReadAccepted');
+  const localStart = localStartOf(timeline);
+  const start = localStart >= 0 ? localStart : lastOf(timeline, 'ReadAccepted');
   const changes = timeline
     .slice(start < 0 ? timeline.length : start)
     .filter(({index, event}) => index > seenIndex && [...additions, ...removals].includes(event));

@@ -39,8 +39,8 @@ addTexts({
     'Another reading of this exam is waiting',
   ],
   local_further_reading_how: [
-    'Il est encore en salle locale : aucun collègue ne la recevra tant que vous le gardez. Si elle ne peut pas attendre, téléphonez à un collègue.',
-    'The exam is still in the local room: no colleague will get that reading while you hold it. If it cannot wait, phone a colleague.',
+    'Il est encore en salle locale : aucun collègue ne la recevra tant que vous le gardez. Si elle ne peut pas attendre, annulez votre pause ou téléphonez à un collègue.',
+    'The exam is still in the local room: no colleague will get that reading while you hold it. If it cannot wait, cancel your pause or phone a colleague.',
   ],
   local_left: ['Salle locale : {0} examen(s), {1} message(s).', 'Local room: {0} exam(s), {1} message(s).'],
   local_empty: ['Salle locale vide.', 'The local room is empty.'],

@@ -30,8 +30,8 @@ export function preliminaryWarning(state: Service, exam: Placed) {
 }
 
 /**
- * An exam returns together with its further readings, once their readers have finished. The free readers
- * already work in the shared room by then, so none of them is offered a further reading that still waits.
+ * An exam returns together with its further readings. Until then, none of the free readers is offered a
+ * reading that waits, because they already work in the shared room.
  */
 export function delaysFurtherReading(
   {local}: Pick<LinkState, 'local'>,

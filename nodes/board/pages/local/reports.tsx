@@ -1,5 +1,7 @@
 // What an exam's view and a report's editor say because of a cut.
 
+import {useEffect, useState} from 'react';
+
 import {useAlarm} from '../common/alarms';
 import type {KeptReports, StoredExams} from '../common/api_types';
 import {tr} from '../common/labels';
@@ -33,8 +35,16 @@ export function PreliminaryWarning({exam, link}: {exam: Card | Exam; link: Link}
   );
 }
 
+/** Such an exam usually moves at once, which needs no warning. */
+const moveWaitMs = 5000;
+
 export function FurtherReadingWarning({exam, link}: {exam: Exam; link: Link}) {
-  const isDelayed = delaysFurtherReading(useLinkState(link), exam);
+  const isWaiting = delaysFurtherReading(useLinkState(link), exam);
+  const [isDelayed, setIsDelayed] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setIsDelayed(isWaiting), isWaiting ? moveWaitMs : 0);
+    return () => clearTimeout(timer);
+  }, [isWaiting]);
   useAlarm(isDelayed ? tr('local_further_reading') : '', 'once', exam.exam, exam);
   if (!isDelayed) return null;
   return (

@@ -4,8 +4,11 @@ import {eventLabel, hasText, tr} from '../common/labels';
 import type {Notice} from '../common/notice_list';
 import type {Event} from '../common/types';
 
+/** The exam has left a local room before its reader had finished. The shared room gives it back to them. */
+const isMove = ({kind, text}: Event) => kind === 'ReadReleased' && text === 'moved';
+const endedByReader = new Set(['ReportValidated', 'ReadReleased', 'ReadSuspended', 'ImagesWanted']);
 /** The reader's own command has ended the reading. */
-export const endedByReader = new Set(['ReportValidated', 'ReadReleased', 'ReadSuspended', 'ImagesWanted']);
+export const isEndedByReader = (event: Event) => endedByReader.has(event.kind) && !isMove(event);
 const endedByOthers = new Set([
   'OfferWithdrawn',
   'LeaseExpired',
@@ -30,8 +33,7 @@ export function announcementOf(event: Event, assigned: string, openExam: string)
     return {key: `${key} ${kind}`, text: `${exam} : ${tr('reader_region_read')}`, tone: 'info'};
   if (kind === 'ReportReturned' && event.state === 'READY' && !isHeld)
     return {key, text: `${exam} : ${tr('reader_will_return')}`, tone: 'info'};
-  if (kind === 'ReadReleased' && event.text === 'moved')
-    return {key, text: tr('taken_away', exam, tr('code_moved')), tone: 'info'};
+  if (isMove(event)) return {key, text: `${exam} : ${tr('code_moved')}`, tone: 'info'};
   const isShown = kind === 'ReadTwice' ? event.state !== 'CLOSED' : isHeld && kind.startsWith('Study');
   if (hasText('notice_' + kind) && !isShown) {
     const tone = isHeld || ['CriticalAcked', 'ReportRevised'].includes(kind) ? 'info' : 'warn';

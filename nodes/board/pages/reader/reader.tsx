@@ -22,7 +22,7 @@ import {useExamList} from '../exam/lists';
 import {useViewerClosing} from '../exam/viewer_windows';
 import {useConfirmation} from '../worklist/confirmation';
 import {ReaderCall, useCallPause} from './calls';
-import {announcementOf, endedByReader, soundOf} from './events';
+import {announcementOf, isEndedByReader, soundOf} from './events';
 import {History} from './history';
 import {Availability, DraftList, News, OwnExam, Waiting} from './lists';
 import {AsideRequest, Offer} from './offer';
@@ -89,7 +89,7 @@ export function Reader({me, link}: ScreenProps) {
     else if (/^Read(Offered|Accepted)/.test(event.kind)) withdraw('announcement ' + exam);
     const sound = soundOf(event, openExam.current);
     if (sound) raise(tr(event.kind === 'UrgencySet' ? 'event_UrgencySet' : 'reader_news_alarm'), sound, exam);
-    if (endedByReader.has(event.kind)) finish(event);
+    if (isEndedByReader(event)) finish(event);
     if (['ImagesWanted', 'CriticalRaised'].includes(event.kind)) setToCall((all) => [...all, exam]);
     if (event.kind === 'SetAsideAsked') setUrgent(event.exam ?? '');
   };

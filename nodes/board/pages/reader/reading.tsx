@@ -20,7 +20,7 @@ import {NewAnswers, Opinions} from '../exam/opinions';
 import {PatientBanner} from '../exam/patient_banner';
 import {Texts} from '../exam/reports';
 import {Deadline} from '../exam/timeline';
-import {imageChange, type ImageChange} from '../exam/viewer';
+import {imageChange, localStartOf, type ImageChange} from '../exam/viewer';
 import {useFollowingViewer, useOtherViewed} from '../exam/viewer_windows';
 import {FurtherReadingWarning, PreliminaryWarning} from '../local/reports';
 import {causesOf, deferralsOf} from '../waits/causes';
@@ -57,6 +57,11 @@ interface ReadingProps {
 
 /** Without a centre there are no details, and a draft can still be written. */
 const unknownCard = (exam: string): Card => ({exam, state: '', urgency: 'p2', flags: [], images: 0});
+
+/** A reading that has moved from a local room keeps its text, even if the exam now has another number. */
+function draftExamOf(opened: Opened, details: Exam | null) {
+  return details?.local_exam && localStartOf(details.timeline) >= 0 ? details.local_exam : opened.exam;
+}
 
 export function Reading(props: ReadingProps) {
   const {link, opened, isAssigned, confirm} = props;
@@ -131,6 +136,7 @@ export function Reading(props: ReadingProps) {
           me={props.me}
           exam={exam}
           details={details}
+          draftExam={draftExamOf(opened, details)}
           epoch={opened.epoch}
           link={link}
           phrases={props.phrases}

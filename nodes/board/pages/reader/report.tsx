@@ -147,6 +147,8 @@ interface EditorProps {
   me: Me;
   exam: Card | Exam;
   details: Exam | null;
+  /** The number under which the text is stored. */
+  draftExam: string;
   epoch: Epoch;
   link: Link;
   phrases: PhraseStore;
@@ -164,7 +166,7 @@ export function Editor(props: EditorProps) {
   const {exam, details, epoch, isLate, confirm} = props;
   const directory = useDirectory();
   const promptToPhone = usePhonePrompt(exam, props.link);
-  const draft = useDraft(exam.exam, 'report', '');
+  const draft = useDraft(props.draftExam, 'report', '');
   const countersigning = useCountersigning(draft.source, details);
   const setText = (next: string) =>
     draft.source.edit(next, {

@@ -57,9 +57,35 @@ void note_busy(const Context& ctx, Decision& decision) {
   }
 }
 
+/// T39: its reader has accepted it in a local room, so it needs no offer and precedes any other.
+bool awaits_interrupted_reader(const Exam& exam) {
+  return exam.interrupted_epoch != Epoch{} && exam.reserved_for == exam.last_reader;
+}
+
+/// The exam that `reader` is to get next.
+std::optional<routing::Rank> first_for(const State& state, const ReaderView& reader) {
+  const Directory& directory = state.directory();
+  const auto best = [&](bool only_interrupted) {
+    return state.waiting().best(
+        [&](const routing::QueueKey& key) {
+          if (only_interrupted && key.reserved != reader.person) return false;
+          return routing::filter_for(directory, key, reader) == Filter::eligible;
+        },
+        [&](const routing::Rank& rank) {
+          const Exam* exam = state.exams().find(rank.exam);
+          if (!exam || (only_interrupted && !awaits_interrupted_reader(*exam))) return false;
+          return routing::filter_for(directory, *exam, reader) == Filter::eligible;
+        });
+  };
+  const auto interrupted = best(true);
+  return interrupted ? interrupted : best(false);
+}
+
 /// T11, T12: into the reader's hand. A reader who asked for the next has consented: READING at
 /// once.
 void give(Context& ctx, Exam& exam, Session& session, Decision decision) {
+  const bool continues = awaits_interrupted_reader(exam);
+  if (!continues) exam.interrupted_epoch = {};
   decision.reader = session.person;
   exam.decisions.assign(1, std::move(decision));
   exam.epoch = ctx.epoch();
@@ -70,7 +96,7 @@ void give(Context& ctx, Exam& exam, Session& session, Decision decision) {
   exam.reserved_until = {};
   session.exam = exam.id;
   session.submitted = {};
-  const bool at_once = session.accept == AcceptMode::automatic;
+  const bool at_once = continues || session.accept == AcceptMode::automatic;
   enter(ctx, exam, at_once ? ExamState::reading : ExamState::offered);
   if (!at_once) {
     const Rules& rules = ctx.rules();
@@ -179,6 +205,7 @@ void wake(Context& ctx, SessionId id) {
 
 void return_to_waiting(Context& ctx, Exam& exam) {
   exam.epoch = ctx.epoch();
+  exam.interrupted_epoch = {};
   exam.reader = {};
   exam.reader_session = {};
   exam.offered_until = {};
@@ -211,6 +238,10 @@ void give_once(Context& ctx) {
   ctx.to_give.clear();
   std::sort(ranks.begin(), ranks.end());
   ranks.erase(std::unique(ranks.begin(), ranks.end()), ranks.end());  // twice in one entry
+  const auto comes_first = [&](const routing::Rank& rank) {
+    return awaits_interrupted_reader(*ctx.state.exams().find(rank.exam));
+  };
+  if (ranks.size() > 1) std::stable_partition(ranks.begin(), ranks.end(), comes_first);
   for (const routing::Rank& rank : ranks) {
     assign_exam(ctx, ctx.state.edit_exam(rank.exam));
     call_for_reader(ctx, rank.exam);
@@ -236,14 +267,7 @@ void assign_reader(Context& ctx, SessionId id) {
   const ReaderView reader = ctx.state.view_of(*session);
   if (!reader.free || !reader.reachable || ctx.state.waiting().size() == 0) return;
   const Directory& directory = ctx.directory();
-  const auto first = ctx.state.waiting().best(
-      [&](const routing::QueueKey& key) {
-        return routing::filter_for(directory, key, reader) == Filter::eligible;
-      },
-      [&](const routing::Rank& rank) {
-        const Exam* exam = ctx.state.exams().find(rank.exam);
-        return exam && routing::filter_for(directory, *exam, reader) == Filter::eligible;
-      });
+  const auto first = first_for(ctx.state, reader);
   if (!first) return;
   Exam& exam = ctx.state.edit_exam(first->exam);
   Decision decision = decision_for(ctx, exam);

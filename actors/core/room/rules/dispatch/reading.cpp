@@ -6,6 +6,7 @@
 #include "actors/core/room/rules/hazards.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/instructions.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
 
 namespace vigie::room {
@@ -21,7 +22,7 @@ Refusal check_assignment(const Attempt& ctx, ExamId id, const Epoch& epoch, bool
     return answer;
   };
   if (!exam) return refusal({Errc::unknown_exam, {}});
-  if (exam->epoch != epoch) return refusal(in_state(Errc::stale, *exam));
+  if (!is_current_epoch(*exam, epoch)) return refusal(in_state(Errc::stale, *exam));
   if (exam->reader_session != ctx.session) return refusal({Errc::not_holder, {}});
   if (is_accepted ? is_in_hand(exam->state) : exam->state == ExamState::offered) return {};
   return wrong_state(*exam);

@@ -159,6 +159,7 @@ SessionId leave_hand(Context& ctx, Exam& exam) {
   if (is_being_read(exam)) exam.last_reader = exam.reader;  // his report stays welcome (T16b)
   take_from_reader(ctx, exam);
   exam.epoch = ctx.epoch();
+  exam.interrupted_epoch = {};
   exam.reader = {};
   exam.reader_session = {};
   exam.offered_until = {};

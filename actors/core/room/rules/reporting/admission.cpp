@@ -119,7 +119,7 @@ bool holds(const Attempt& ctx, const Exam& exam, const Epoch& epoch) {
   const bool given = is_in_hand(exam.state) || exam.state == ExamState::offered ||
                      exam.state == ExamState::suspended;
   const bool is_unnamed = epoch == Epoch{} && levels::takes_report_of_holder(ctx.level());
-  const bool same_epoch = exam.epoch == epoch || is_unnamed;
+  const bool same_epoch = is_current_epoch(exam, epoch) || is_unnamed;
   return given && exam.reader_session == ctx.session && same_epoch;
 }
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 #include "actors/core/room/rules/reports.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
@@ -42,7 +43,7 @@ bool follows_joined_report(const Context& ctx, const Exam& exam, const Sign& com
   const Report& newest = exam.reports.back();
   const bool is_completed_by_region =
       newest.kind == ReportKind::final_ && newest.index > main->text.index;
-  const bool is_same_assignment = command.epoch == exam.epoch || command.epoch == Epoch{};
+  const bool is_same_assignment = is_current_epoch(exam, command.epoch) || command.epoch == Epoch{};
   return is_completed_by_region && is_same_assignment && has_space_for_text(exam);
 }
 

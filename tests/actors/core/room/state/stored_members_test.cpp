@@ -106,7 +106,7 @@ struct NotJoined {
             &x.cancel_asked_at, &x.children, &x.tasks, &x.deliveries, &x.delivered_at, &x.local,
             &x.stops, &x.unlinked_studies, &x.held_texts, &x.former_charts, &x.dated_from,
             &x.open_by, &x.late_text, &x.to_hospital, &x.instructions_issued, &x.critical_marks,
-            &x.regions, &x.has_only_similar_twins,
+            &x.regions, &x.has_only_similar_twins, &x.interrupted_epoch,
             // These are derived again from its holds and child exams.
             &x.lifted_hold, &x.has_open_child, &x.answer_for, &x.is_answer_unread, &x.submission};
   }

@@ -25,6 +25,16 @@ test('images have changed only if they did during this reading, and since the la
   assert.equal(imageChange(timeline, 5), null);
 });
 
+test('a change of the images outlasts a move from a local room, but not a new offer', () => {
+  const changeAfter = (...more: string[]) => {
+    const events = ['ReadAccepted', 'StudyGone', 'ReadReleased', 'ExamImported', ...more];
+    const timeline = events.map((event, i) => ({event, index: i + 1, at: 't'}));
+    return imageChange(timeline, 0);
+  };
+  assert.equal(changeAfter('ReadAccepted')?.hasRemoved, true);
+  assert.equal(changeAfter('ReadOffered', 'ReadAccepted'), null);
+});
+
 test('a DICOM date is shown in the French order', () => {
   assert.deepEqual(['20260403', '20260403211400', 'hier'].map(compactTimeText), [
     '03/04/2026',

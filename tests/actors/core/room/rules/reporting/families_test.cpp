@@ -68,7 +68,6 @@ TEST(Families, AnExamThatWaitsForItsReviewLeavesTheLocalRoom) {
   Actor& mia = local.read(p_mia);
   const ExamId exam = local.being_read("1", mia, Urgency::p0);
   const ExamId review = further_reading(mia, exam, Purpose::supervision);
-  local.node(marseille, MoveExams{{exam}});
   EXPECT_EQ(mia.sign(exam, 1).reason.why, Why::kept_preliminary);
   EXPECT_EQ(local.exam(exam).deliveries.at(0).state, DeliveryState::pending);
   local.node(marseille, MoveExams{{exam}});
