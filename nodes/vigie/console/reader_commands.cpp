@@ -224,9 +224,7 @@ void ReaderConsole::write_final(const std::string& begun, const std::string& cod
     }
     sign(still(hand), text, critical, callback);
   };
-  std::string mark = critical_mark(critical);
-  if (news_.awaits(number) && !shown_.awaits_review && !submission_of(number))
-    mark += " SANS LA LECTURE QUE VOUS AVEZ DEMANDÉE";
+  const std::string mark = critical_mark(critical);
   write({number, "compte rendu final" + mark + " de " + number, send, critical, "signer"}, begun);
 }
 

@@ -351,6 +351,9 @@ void ReaderConsole::write(Errand errand, const std::string& begun) {
     if (!drops && std::erase_if(out.doubts, is_critical_lost) > 0) {
       out.notes.push_back("il reste un RÉSULTAT CRITIQUE (sinon : " + word + "-non-critique)");
     }
+    // The answer can arrive while the text is being typed.
+    if (word == "signer" && news_.awaits(number) && !shown_.awaits_review && !submission_of(number))
+      out.notes.push_back("vous signez SANS LA LECTURE QUE VOUS AVEZ DEMANDÉE");
     return out;
   };
   errand.acknowledge = [this, number] { acknowledge_change(number); };

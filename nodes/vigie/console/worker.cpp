@@ -201,8 +201,12 @@ void Worker::print_reading_started(ExamId exam) const {
 void Worker::print_taken(const Event& event, const std::string& which,
                          const std::string& advice) const {
   const std::string exam = place_.exam(event.exam), why = said(event);
+  const bool is_move = event.kind == EventKind::read_released && event.text == "moved";
+  const std::string what =
+      is_move ? " passe dans la salle commune avec sa lecture en attente ; votre texte est conservé"
+              : " n'est plus en main (" + why.substr(0, why.find(" :")) + ")";
   emit("taken_away", {{"exam", exam}, {"event", name_of(event.kind)}},
-       exam + which + " n'est plus en main (" + why.substr(0, why.find(" :")) + ")" + advice);
+       exam + which + what + advice);
 }
 
 void Worker::print_accepted(const Accept& accept, const Answer& answer,
