@@ -48,7 +48,9 @@ std::size_t bytes_of(const ClientAnswer& m) {
 std::size_t bytes_of(const RenewAck&) { return 0; }
 std::size_t bytes_of(const Cover& m) { return bytes_of(m.events) + bytes_of(m.reader); }
 std::size_t bytes_of(const Gap& m) { return bytes_of(m.view) + bytes_of(m.reader); }
-std::size_t bytes_of(const QueryReply& m) { return bytes_of(m.json) + bytes_of(m.reader); }
+std::size_t bytes_of(const QueryReply& m) {
+  return bytes_of(m.json) + bytes_of(m.reader) + bytes_of(m.reason.about);
+}
 std::size_t bytes_of(const CentreNews&) { return 0; }
 std::size_t bytes_of(const UploadAck&) { return 0; }
 std::size_t bytes_of(const Complaint& m) { return bytes_of(m.what); }

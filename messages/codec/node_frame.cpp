@@ -30,7 +30,7 @@ RECORD(Welcome, schema::Welcome,
   VALUE(room, Room)
   OMIT_EMPTY(LIST(centres, Centres, limits::sites_count)))
 
-RECORD(Reason, schema::Answer,
+GENERIC_RECORD(Reason,
   VALUE(why, Why)
   OMIT_EMPTY(TEXTS(about, About, 4, details_bytes)))
 
@@ -76,7 +76,8 @@ RECORD(QueryReply, schema::QueryReply,
   VALUE(as_of, AsOf)
   VALUE(last, Last)
   DATA(json, Json, limits::client_frame_bytes)
-  OPTIONAL(reader, Reader))
+  OPTIONAL(reader, Reader)
+  FLAT(reason))
 
 RECORD(Complaint, schema::Complaint,
   VALUE(code, Code)

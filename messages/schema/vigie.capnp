@@ -467,6 +467,10 @@ struct QueryReply {
   # UTF-8. Keys are English and stable; times are ISO-8601 UTC. A piece may end inside a character.
   reader @5 :ReaderState;
   # The reply to the query `reader`.
+  why @6 :UInt16;
+  # For a refusal, its reason as a number, as in Answer. 0: none, or an older node.
+  about @7 :List(Text);
+  # The values for the placeholders in the reason's text. At most 4.
 }
 
 struct CentreNews {

@@ -111,7 +111,7 @@ Result<void> check_combination(const SearchRequest& request, const Json& object)
     return bad_value("exam and why cannot be combined with other criteria");
   }
   if (request.from && request.until && *request.until <= *request.from) {
-    return bad_value("the period ends before it begins");
+    return error_of(Errc::bad_value, Why::period_reversed);
   }
   const bool has_page = !object.value("page", "").empty();
   if (has_page && object.contains("offset")) return bad_value("give page or offset, not both");

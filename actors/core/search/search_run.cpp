@@ -182,7 +182,9 @@ Result<void> add_text_clauses(const std::string& text, const Directory& director
   if (text.empty()) return {};
   const std::vector<Alternatives> parts = parts_of(text, directory);
   if (parts.empty() || parts.size() > words_max) {
-    return bad_value("text: must have 1 to " + std::to_string(words_max) + " words");
+    const std::string most = std::to_string(words_max);
+    return Error{
+        Errc::bad_value, "text: must have 1 to " + most + " words", {Why::search_words, {most}}};
   }
   for (const Alternatives& part : parts) {
     // A tracked number matches, or a value of a patient whom the asker may see.
@@ -207,7 +209,9 @@ Result<void> add_patient_clauses(const SearchRequest& request, std::vector<Claus
     born.prefixes.push_back(birth_date_term(request.birth_date));
   }
   if (born.terms.empty() && born.prefixes.empty()) {
-    return bad_value("birth_date: must be a year, or a day such as 1959-04-03 or 03/04/1959");
+    return Error{Errc::bad_value,
+                 "birth_date: must be a year, or a day such as 1959-04-03 or 03/04/1959",
+                 {Why::search_birth_date}};
   }
   clauses.push_back(std::move(born));
   return {};

@@ -28,6 +28,7 @@ struct QueryAnswer {
   std::string text = {};  ///< the JSON reply, or the details of a refusal
   LogIndex as_of = {};    ///< the state that it shows; 0: the present one
   std::optional<ReaderState> reader = {};
+  Reason reason = {};  ///< of a refusal, so that a client can translate it
 };
 
 struct QueryWork;

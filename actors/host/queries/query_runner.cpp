@@ -139,7 +139,9 @@ void record_query(const QueryContext& context, const Viewer& viewer, Audit audit
 QueryAnswer refusal_of(const Query& query, const Error& error) {
   const ErrorText form = rule_of(query).error_text;
   if (form == ErrorText::none) return {error.code};
-  return {error.code, form == ErrorText::json ? error_json(error.what) : error.what};
+  return {.code = error.code,
+          .text = form == ErrorText::json ? error_json(error.what) : error.what,
+          .reason = error.reason};
 }
 
 Errc check_access(const Result<Viewer>& viewer, const Query& query) {
@@ -377,7 +379,7 @@ void QueryRunner::send(const AskedQuery& asked, const QueryAnswer& reply) {
     at += piece.size();
     outbox_.to_client(asked.connection,
                       QueryReply{asked.query.query, reply.code, as_of, at == text.size(),
-                                 std::move(piece), reply.reader});
+                                 std::move(piece), reply.reader, reply.reason});
   } while (at < text.size());
 }
 

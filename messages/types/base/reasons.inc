@@ -261,6 +261,14 @@ REASON(166, countersigned, "a reviewer has edited and signed this report",
 REASON(168, heading_needed,
        "you have read several regions: write each corrected text under its heading line in the report",
        "vous avez lu plusieurs régions : écrivez chaque texte rectifié sous sa ligne de titre du compte rendu")
+
+// What a search refuses of what people type.
+REASON(169, search_words, "type 1 to %1 words or numbers", "tapez de 1 à %1 mots ou numéros")
+REASON(170, search_birth_date,
+       "the date of birth is not recognised: type 03/04/1959, 03041959 or a year",
+       "date de naissance non reconnue : tapez 03/04/1959, 03041959 ou une année")
+REASON(171, period_reversed, "the period ends before it begins", "la période finit avant de commencer")
+
 // Why a client left a node.
 REASON(90, no_answer, "no answer; is the node up, and this key in the directory?",
        "pas de réponse ; le nœud tourne-t-il, cette clé est-elle dans l'annuaire ?")

@@ -228,6 +228,8 @@ struct QueryReply {
   bool last = true;  ///< long replies come in pieces, in order
   std::string json;
   std::optional<ReaderState> reader = {};  ///< the reply to QueryKind::reader
+  Reason reason = {};                      ///< of a refusal, whose text is in `json`
+  [[nodiscard]] Error error() const { return {code, json, reason}; }
   bool operator==(const QueryReply&) const = default;
 };
 /// Numbers are stable.

@@ -55,7 +55,7 @@ void ask_workload(const Call& call, const std::string& argument,
                   std::function<void(const Call&, const std::string& json)> then) {
   call.ask_raw({0, QueryKind::workload, argument, {}},
                [then = std::move(then)](const Call& resumed, const QueryReply& reply) {
-                 if (reply.code != Errc::ok) return resumed.refuse({reply.code, reply.json});
+                 if (reply.code != Errc::ok) return resumed.refuse(reply.error());
                  then(resumed, reply.json);
                });
 }

@@ -159,7 +159,7 @@ hospital::ClientPorts addition_ports(const Call& call, Role role, const QueryRep
 void add_to_exam(int retries, const Call& call, const QueryReply& found) {
   const auto role = role_for(call, "amend");
   if (!role) return call.refuse(role.error());
-  if (found.code != Errc::ok) return call.refuse({found.code, found.json});
+  if (found.code != Errc::ok) return call.refuse(found.error());
   const auto exam = replies::parse<replies::ExamDetail>(found.json);
   if (!exam || exam->withheld) return call.refuse({Errc::unauthorised, {}});
   if (is_final(exam->state) || is_ended_unread(exam->state) || !exam->parent.empty()) {

@@ -114,7 +114,7 @@ using ListAnswer = decltype(&exam_list_answer);
 /// for that, which gives each user one place in the worker's queue.
 void answer_exam_list(Worker& worker, ListAnswer answer, const Call& call,
                       const QueryReply& found) {
-  if (found.code != Errc::ok) return call.refuse({found.code, found.json});
+  if (found.code != Errc::ok) return call.refuse(found.error());
   const ExamAnnotator annotator = annotator_for(call);
   if (found.json.size() <= PendingQueries::short_reply_bytes) {
     return call.reply(answer(call.request, annotator, found.json));
@@ -214,7 +214,7 @@ void search_exams(const Call& call) {
   const auto query = search_query(call.body);
   if (!query) return call.refuse(query.error());
   call.ask_raw(*query, [](const Call& resumed, const QueryReply& found) {
-    if (found.code != Errc::ok) return resumed.refuse({found.code, found.json});
+    if (found.code != Errc::ok) return resumed.refuse(found.error());
     auto results = replies::read<replies::SearchResults>(Json::parse(found.json, nullptr, false));
     for (replies::SearchRow& row : results.exams) presentation::set_exam_names(row);
     resumed.answer_text(replies::json_text(results));

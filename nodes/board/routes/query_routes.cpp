@@ -145,7 +145,7 @@ void get_studies(const Call& call) {
 
 void get_reader(const Call& call) {
   call.ask_raw({0, QueryKind::reader, {}, {}}, [](const Call& resumed, const QueryReply& reply) {
-    if (!reply.reader) return resumed.refuse({reply.code, reply.json});
+    if (!reply.reader) return resumed.refuse(reply.error());
     ReaderState state = *reply.reader;
     state.at = std::max(state.at, FedTime{utc_now().value});
     resumed.answer(reader_json(resumed.board.schema, state));

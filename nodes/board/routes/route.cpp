@@ -125,7 +125,7 @@ void Call::ask_raw(const Query& query,
 
 void Call::ask(const Query& query, std::function<void(const Call&, Json&)> then) const {
   ask_raw(query, [then = std::move(then)](const Call& call, const QueryReply& found) {
-    if (found.code != Errc::ok) return call.refuse({found.code, found.json});
+    if (found.code != Errc::ok) return call.refuse(found.error());
     Json json = Json::parse(found.json, nullptr, false);
     if (!json.is_object()) return call.refuse({Errc::malformed, "the node's reply"});
     then(call, json);

@@ -779,6 +779,20 @@ class Screens(EndToEnd):
         (opinion,) = self.until("the reading", lambda: self.exam(exam)["opinions"])
         self.assertEqual(opinion["purpose"], "second_opinion")
 
+    def test_a_refused_search_is_explained_in_french(self):
+        self.become(REGULATOR)
+        self.go("#exams?sort=height")
+        self.reads("Un filtre de ce lien n’est pas valide.")
+        self.go("#exams?from=2026-03-02&until=2026-02-02")
+        self.reads("La période finit avant de commencer")
+        self.go("#exams")
+        self.browser.type("Date de naissance", "30/02/1959\n")
+        self.reads("Date de naissance non reconnue")
+        self.check_wording("search-refused")
+        self.press("Effacer les filtres")
+        self.browser.type("Patient ou numéro", "un deux trois quatre cinq six sept huit neuf\n")
+        self.reads("Tapez de 1 à 8 mots ou numéros")
+
     def test_a_technologist_acknowledges_a_changed_side_while_the_exam_is_on_hold(self):
         knee = {"id": "knee", "region": "limb", "procedure": "Scanner du genou"}
         exam = self.accept(self.request("SIMON", side="left", **knee), "MEMBRE-TDM v1")

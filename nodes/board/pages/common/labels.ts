@@ -155,14 +155,14 @@ let catalogue: Catalogue = {};
 /** The pages show these groups as headings, or at the start of a line. */
 const capitalised = ['context', 'modality', 'progress', 'purpose', 'task', 'wait'];
 
+export const capitalise = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
+
 /** @param labels the reply to `GET labels` */
 export function loadCatalogue(labels: Catalogue) {
   catalogue = labels;
   for (const [group, names] of Object.entries(labels)) {
-    const typeset = (text: string) => {
-      const first = capitalised.includes(group) ? text.charAt(0).toUpperCase() : text.charAt(0);
-      return (first + text.slice(1)).replace(/'/g, '’');
-    };
+    const typeset = (text: string) =>
+      (capitalised.includes(group) ? capitalise(text) : text).replace(/'/g, '’');
     for (const [name, {fr, en}] of Object.entries(names))
       labelTable[`${group}_${name}`] = [typeset(fr), typeset(en)];
   }

@@ -3,7 +3,8 @@
 import './labels';
 
 import type {ExamState, SearchRow} from '../common/api_types';
-import {hasText, tr} from '../common/labels';
+import type {Refused} from '../common/boards';
+import {capitalise, hasText, tr} from '../common/labels';
 import type {Tone} from '../design/layout';
 import {pageMax, pageSize} from './filters';
 
@@ -47,10 +48,9 @@ export function pagingOf(page: number, total: number): Paging {
   };
 }
 
-/** The node explains a bad criterion in English, after its name. */
-export function errorText({code, message}: {code: string; message: string}) {
-  const subject = code === 'bad_value' && /\b(birth_date(?=:)|text(?=:)|period)/.exec(message)?.[1];
-  const key = 'search_error_' + (subject || code);
-  if (hasText(key)) return tr(key);
+/** A refusal with a reason comes in the user's language. Other texts of the node are in English. */
+export function errorText({code, message, body}: Refused) {
+  if (body.why) return capitalise(message);
+  if (hasText('search_error_' + code)) return tr('search_error_' + code);
   return code === 'unreachable' ? tr('unreachable') : message || code;
 }

@@ -98,12 +98,6 @@ addTexts({
   search_widened: ['Tous les patients. Motif enregistré : {0}', 'All patients. Recorded reason: {0}'],
 
   search_error_bad_value: ['Un filtre de ce lien n’est pas valide.', 'A filter of this link is not valid.'],
-  search_error_birth_date: [
-    'Date de naissance non reconnue. Tapez 03/04/1959, 03041959 ou une année.',
-    'The date of birth is not recognised. Type 03/04/1959, 03041959 or a year.',
-  ],
-  search_error_text: ['Tapez de un à huit mots ou numéros.', 'Type one to eight words or numbers.'],
-  search_error_period: ['La période finit avant de commencer.', 'The period ends before it begins.'],
   search_error_unauthorised: [
     'Votre rôle ne permet ni de rechercher ni de trier par patient.',
     'Your role does not allow searching or sorting by patient.',

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import {parseAddress} from 'pages/common/address';
-import {birthText, errorText, pagingOf} from 'pages/search/cells';
+import {birthText, pagingOf} from 'pages/search/cells';
 import {
   countFilters,
   criteriaOf,
@@ -53,12 +53,4 @@ test('cells show partial birth dates and turnarounds', () => {
     '1959',
     'vers 60',
   ]);
-});
-
-test('a refused criterion is explained in French', () => {
-  assert.match(errorText({code: 'bad_value', message: 'birth_date: must be a year'}), /^Date de naissance/);
-  assert.match(
-    errorText({code: 'bad_value', message: 'sort: must be one of received_at, birth_date'}),
-    /^Un filtre/,
-  );
 });
