@@ -126,7 +126,8 @@ CentreStatus peer_centre_status(const NodeView& node, const View& view, const Si
 }
 
 std::int64_t calendar_days_left(const View& view) {
-  const auto horizon = view.directory.horizon();
+  // Until the federation is founded, view.directory is the file's, whose calendars cover nothing.
+  const auto horizon = view.state.directory().horizon();
   if (!horizon) return -1;
   return std::max(*horizon - view.state.utc(), 0_ms).value / (24_h).value;
 }

@@ -48,6 +48,15 @@ TEST(GuardCalendars, AreExpandedByWhoFoundsTheFederation) {
   EXPECT_EQ(zones.asked, 1);
 }
 
+TEST(GuardCalendars, AreNotReportedAsEndingBeforeTheFederationIsFounded) {
+  Zones zones{{0}};
+  Cluster c(with(zones));
+  c.say(lyon, 9, p_admin, Query{1, QueryKind::status, {}, {}, false});
+  c.require([&] { return !c.heard<QueryReply>(9).empty(); });
+  const std::string status = c.heard<QueryReply>(9)[0].second.json;
+  EXPECT_NE(status.find(R"("calendars_days":-1)"), std::string::npos) << status;
+}
+
 TEST(GuardCalendars, AreExtendedByTheLeaderLongBeforeTheyEnd) {
   Zones zones{{299, 400}};
   Cluster c(with(zones));
