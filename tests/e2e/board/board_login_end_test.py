@@ -15,10 +15,12 @@ pytestmark = pytest.mark.represented_by("e2e/board_failover")
 OFFER = "[data-region=login-ending]"
 
 #: The board takes the next request, its reply is lost, and the login ends before the page repeats it.
+#: `isRepeatAnswered` becomes true when the board has answered that repeat.
 LOSE_REPLY_AND_LOGIN = """const real = window.fetch;
+    let attempts = 0;
     window.fetch = async (url, options) => {
       if (options.method !== 'POST' || !url.includes('requests')) return real(url, options);
-      window.fetch = real;
+      if (++attempts > 1) return real(url, options).finally(() => (window.isRepeatAnswered = true));
       await real(url, options);
       await real('/api/v1/logout', {...options, body: '{}'});
       throw new TypeError('lost');
@@ -150,6 +152,7 @@ def test_a_request_whose_login_ends_while_it_is_repeated_is_not_called_unsent(no
     browser.run(LOSE_REPLY_AND_LOGIN)
     tab.press("Envoyer la demande")
     tab.sees("Première connexion")
+    tab.wait("the refused repeat", lambda: browser.run("return window.isRepeatAnswered"))
     tab.page.type("Nom", nodes.account(REQUESTER)["name"], replace=True)
     tab.page.type("Mot de passe", PASSWORD + "\n")
     enter_code(tab, codes)
