@@ -24,7 +24,7 @@ TEST(NodeFrame, KeepsEveryField) {
   EXPECT_TRUE(there_and_back(ack) == ack);
   const QueryReply reply{6, Errc::not_found, {9001}, false, "{\"a\":1}"};
   EXPECT_TRUE(there_and_back(reply) == reply);
-  const QueryReply refusal{.code = Errc::bad_value, .reason = {Why::search_words, {"8"}}};
+  const QueryReply refusal{7, Errc::bad_value, {}, true, "", {}, {Why::search_words, {"8"}}};
   EXPECT_TRUE(there_and_back(refusal) == refusal);
   const Complaint complaint{Errc::wrong_version, "versionMin 3"};
   EXPECT_TRUE(there_and_back(complaint) == complaint);
