@@ -136,7 +136,7 @@ TEST(IdleExams, AnUpgradeAndALostCentreOpenNoTaskAndNoPageForThem) {
   EXPECT_EQ(night.problems(), "exams_idle ;");
   const std::size_t tasks = night.count(EventKind::task_opened);
   night.node(lyon, SetLevel{Level{12}});
-  night.node(lyon, SiteContact{.site = marseille, .reachable = false});
+  night.node(lyon, SiteContact{marseille, {}, false});
   night.wait(24_h);
   EXPECT_EQ(night.count(EventKind::task_opened), tasks);
   EXPECT_EQ(night.problems(), "exams_idle ;");
