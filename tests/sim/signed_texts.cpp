@@ -7,10 +7,13 @@
 namespace vigie::sim {
 namespace {
 
-/// A report id names one text, so the room ignores other words under a used id.
-bool was_stored_before(const room::State& state, ExamId reading, ReportId id) {
+/// The room ignores a forwarded text under a used id, and an imported line that it has under it.
+/// @param line Empty: any words.
+bool was_stored_before(const room::State& state, ExamId reading, ReportId id,
+                       const std::string& line = {}) {
   const auto is_earlier = [&](const Report& one) {
-    return one.id == id && one.index < state.scalars().index;
+    return one.id == id && one.index < state.scalars().index &&
+           (line.empty() || written_lines(one.text).contains(line));
   };
   if (const room::ParkedReport* parked = state.parked().find(id)) return is_earlier(parked->report);
   const Exam* exam = state.exams().find(reading);
@@ -119,7 +122,7 @@ void TextRules::add_imported_lines(const Step& step, const std::vector<Exam>& lo
       for (const std::string& words : written_lines(text.text)) {
         pending.emplace(import->exam, text.author, words);
         if (!family.imported_lines.emplace(import->exam, text.author, words).second) continue;
-        if (was_stored_before(step.entry.state, import->exam, text.id)) continue;
+        if (was_stored_before(step.entry.state, import->exam, text.id, words)) continue;
         family.lines.push_back({import->exam, text.author, words, step.index()});
         family.lines.back().imported_from = parent.id;
         count(SafetyCase::region_imported, reading.purpose == Purpose::region && text.version);

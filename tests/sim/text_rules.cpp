@@ -203,6 +203,10 @@ TextRules::Place TextRules::place_of(const Step& step, Line& line) {
     if (line.place == Place::current_report && has_report_of_kind(*parent, ReportKind::withdrawal))
       return Place::finished;
     if (const Report* current = current_text_with(*parent, line.words)) {
+      // A colleague may have written the same words, while the region itself is a late text.
+      const bool is_colleagues = line.is_region && std::ranges::count(parent->regions, line.reading,
+                                                                      &RegionText::reading) == 0;
+      if (is_colleagues && waiting_place(step, line) == Place::late) return Place::late;
       line.since = std::min(line.since, current->index);
       return line.is_region || !current->version ? Place::current_report : Place::finished;
     }

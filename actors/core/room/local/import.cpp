@@ -189,6 +189,7 @@ void park_new_reports(Context& ctx, ExamId closed, const Arrival& arrival) {
     event.session = author ? author->id : SessionId{};
     report.version = {};
     report.index = ctx.index;
+    report.id = id_to_store(ctx, nullptr, report);
     park_report(ctx, closed, std::move(report));
   }
 }

@@ -21,6 +21,16 @@ ReportId report_at(const Exam& exam, ReportVersion version) {
   return version && at != exam.reports.end() ? at->id : ReportId{};
 }
 
+/// Both rooms have the same text as that version, so the hospital's answer to one counts for both.
+bool is_same_version(const Context& ctx, const Exam& exam, const Exam& local,
+                     ReportVersion version) {
+  const auto ours = std::ranges::find(exam.reports, version, &Report::version);
+  const auto theirs = std::ranges::find(local.reports, version, &Report::version);
+  if (report_at(exam, version) != report_at(local, version)) return false;
+  return !report_at(exam, version) || !levels::compares_words(ctx.level()) ||
+         has_words(*theirs, *ours);
+}
+
 bool is_next_version(const Context& ctx, const Exam& exam, const Exam& local,
                      const Report& report) {
   if (!is_version(report.kind) || report.version != next_version(exam)) return false;
@@ -129,19 +139,32 @@ void store_as_late_report(Context& ctx, Exam& exam, const Exam& local, Report re
 
 void join_late_reports(Context& ctx, Exam& exam, const Exam& local) {
   for (Report report : local.reports) {
-    const bool is_known = std::ranges::count(exam.reports, report.id, &Report::id) > 0 ||
-                          ctx.state.parked().find(report.id);
+    report.id = id_to_store(ctx, &exam, report);
+    const bool is_known = has_signed_text(exam, report.id) || ctx.state.parked().find(report.id);
     if (report.kind != ReportKind::late || is_known) continue;
     report.index = ctx.index;
     store_as_late_report(ctx, exam, local, std::move(report));
   }
 }
 
+/// The version may have come as a late report first, and been adopted since. A text with its id and
+/// other words stays, under another id.
+void remove_late_copy(const Context& ctx, Exam& exam, const Report& version) {
+  std::erase_if(exam.reports, [&](const Report& known) {
+    return known.id == version.id && known.kind != ReportKind::preliminary &&
+           (!levels::compares_words(ctx.level()) || has_words(version, known));
+  });
+  for (Report& known : exam.reports) {
+    if (known.id == version.id && known.kind == ReportKind::late) known.id = second_id(known);
+  }
+  clear_late_flag(exam);
+}
+
 /// The hospital has acknowledged the critical result in the local room.
 void join_report_acks(Context& ctx, Exam& exam, const Exam& local) {
   const bool is_acked = !local.critical.empty() && !has(local.flags, ExamFlag::critical);
   const ReportVersion newest = previous(next_version(exam));
-  if (!newest || report_at(exam, newest) != report_at(local, newest)) return;
+  if (!newest || !is_same_version(ctx, exam, local, newest)) return;
   if (!local.open_by) exam.open_by = {};
   if (!is_acked || local.critical != exam.critical) return;
   const bool has_other_mark = !local.critical_marks.empty() &&
@@ -163,20 +186,20 @@ void join_reports(Context& ctx, Exam& exam, const Arrival& arrival) {
   join_marks(ctx, exam, local);
   if (!local.countersignatures.empty()) exam.countersignatures = local.countersignatures;
   for (const Report& original : local.reports) {
-    if (arrival.has_brought(original.id) || ctx.state.parked().find(original.id)) continue;
+    if (arrival.has_brought(original.id)) continue;
+    const ReportId late_id = id_to_store(ctx, &exam, original);
+    if (ctx.state.parked().find(late_id)) continue;
     Report report = original;
     report.index = ctx.index;
-    const auto is_same = [&](const Report& known) {
-      return known.id == report.id &&
-             (known.kind != ReportKind::preliminary || report.kind == ReportKind::preliminary);
-    };
     if (!is_next_version(ctx, exam, local, report)) {
-      if (std::ranges::none_of(exam.reports, is_same))
-        store_as_late_report(ctx, exam, local, std::move(report));
+      const bool is_stored = report.kind == ReportKind::preliminary
+                                 ? std::ranges::count(exam.reports, late_id, &Report::id) > 0
+                                 : has_signed_text(exam, late_id);
+      report.id = late_id;
+      if (!is_stored) store_as_late_report(ctx, exam, local, std::move(report));
       continue;
     }
-    std::erase_if(exam.reports, is_same);  // it came as a late report, and was adopted since
-    clear_late_flag(exam);
+    remove_late_copy(ctx, exam, report);
     join_known_changes(ctx, exam, local, original, report);
     if (report.kind == ReportKind::final_) {
       adopt_final(ctx, exam, local, std::move(report));
@@ -208,9 +231,8 @@ void join_deliveries(Context& ctx, Exam& exam, const Arrival& arrival) {
       if (!arrival.is_settled(line) && is_open(exam)) return mark_preliminary_pending(ctx, exam);
       continue;
     }
-    const bool is_same_text =
-        report_at(exam, line.version) == report_at(arrival.exam, line.version);
-    if (!arrival.is_settled(line) || !is_same_text) continue;
+    if (!arrival.is_settled(line) || !is_same_version(ctx, exam, arrival.exam, line.version))
+      continue;
     // It must still follow an earlier message, or reach another chart.
     const Delivery* first = first_pending(exam, line.recipient);
     if (first && first->issued &&

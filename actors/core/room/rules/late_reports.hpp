@@ -23,6 +23,16 @@ void clear_late_flag(Exam& exam);
 /// Where the exam stores `late`. Below level 11, a preliminary report with its id is found first.
 std::vector<Report>::iterator late_report_slot(const Context& ctx, Exam& exam, const Report& late);
 
+/// The id of a text whose own id names another text. One signature can give several texts, because
+/// each room adds the regions that it has.
+ReportId second_id(const Report& text);
+/// The id under which `text` is stored, or can be: its own, unless a signed text without its words
+/// has that id.
+/// @param exam nullptr: it is not in the room.
+ReportId id_to_store(const Context& ctx, const Exam* exam, const Report& text);
+/// The exam has a version or a late report with that id.
+bool has_signed_text(const Exam& exam, ReportId id);
+
 /// Stores a report for an exam that is not in the room, and announces its task.
 void park_report(Context& ctx, ExamId exam, Report report);
 /// The parked report that `command` names, if the room's level can settle it; else nullptr.

@@ -339,5 +339,7 @@ constexpr bool refusal_ends_cancel_request(Level level) { return level >= Level{
 constexpr bool keeps_revocations(Level level) { return level >= Level{12}; }
 /// A local exam that holds back a waiting reading moves, and its reader continues (T39).
 constexpr bool returns_with_reader(Level level) { return level >= Level{12}; }
+/// A text counts as already stored only if a stored one has its id and its words (T41).
+constexpr bool compares_words(Level level) { return level >= Level{12}; }
 
 }  // namespace vigie::room::levels

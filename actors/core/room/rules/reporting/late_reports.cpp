@@ -5,6 +5,8 @@
 #include <string>
 #include <utility>
 
+#include "actors/core/room/rules/shared_readings.hpp"
+
 namespace vigie::room {
 namespace {
 
@@ -117,6 +119,25 @@ std::vector<Report>::iterator late_report_slot(const Context& ctx, Exam& exam, c
   return levels::reviews_each_text(ctx.level())
              ? std::ranges::find(exam.reports, late)
              : std::ranges::find(exam.reports, late.id, &Report::id);
+}
+
+ReportId second_id(const Report& text) { return {hash_canonical(text.id, text.text).low | 1}; }
+
+ReportId id_to_store(const Context& ctx, const Exam* exam, const Report& text) {
+  if (!levels::compares_words(ctx.level()) || text.kind == ReportKind::preliminary) return text.id;
+  const auto is_other_text = [&](const Report& known) {
+    return known.id == text.id && known.kind != ReportKind::preliminary && !has_words(known, text);
+  };
+  const ParkedReport* parked = ctx.state.parked().find(text.id);
+  const bool is_taken = (parked && is_other_text(parked->report)) ||
+                        (exam && std::ranges::any_of(exam->reports, is_other_text));
+  return is_taken ? second_id(text) : text.id;
+}
+
+bool has_signed_text(const Exam& exam, ReportId id) {
+  return std::ranges::any_of(exam.reports, [&](const Report& known) {
+    return known.id == id && known.kind != ReportKind::preliminary;
+  });
 }
 
 void park_report(Context& ctx, ExamId exam, Report report) {

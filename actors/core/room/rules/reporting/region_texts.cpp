@@ -236,6 +236,16 @@ bool store_region_text(const State& state, Exam& parent, const RegionText& regio
   return true;
 }
 
+bool has_words(const Report& whole, const Report& part) {
+  const auto as_lines = [](std::string_view text) { return '\n' + std::string(text) + '\n'; };
+  const std::string all = as_lines(without_blank_ends(whole.text));
+  const std::string wanted = without_incomplete_notice(part.text);
+  return whole.text == part.text ||
+         std::ranges::all_of(region_blocks(wanted), [&](const RegionBlock& block) {
+           return block.text.empty() || all.find(as_lines(block.text)) != all.npos;
+         });
+}
+
 bool needs_region_heading(const Exam& exam, PersonId author, std::string_view correction) {
   const auto is_theirs = [&](const RegionText& one) { return one.text.author == author; };
   return std::ranges::count_if(exam.regions, is_theirs) > 1 &&

@@ -7,6 +7,7 @@
 #include "actors/core/room/rules/reports.hpp"
 
 #include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
 
@@ -15,11 +16,9 @@ namespace {
 
 void add_region_to_signed(Context& ctx, Exam& exam, const RegionText& region) {
   if (region.text.kind == ReportKind::preliminary) return;
-  if (std::ranges::count(exam.reports, region.text.id, [](const Report& r) {
-        return r.kind == ReportKind::preliminary ? ReportId{} : r.id;
-      }) > 0)
-    return;
   Report text = region.text;
+  text.id = id_to_store(ctx, &exam, text);
+  if (has_signed_text(exam, text.id)) return;
   text.version = {};
   text.index = ctx.index;
   const bool needs_person = region.awaits_review || is_withdrawn(exam) || !has_space_for_text(exam);
@@ -82,13 +81,8 @@ void join_regions(Context& ctx, Exam& exam, const Exam& local) {
   std::vector<RegionText> others = local.regions;
   for (RegionText& region : others) region.text.index = ctx.index;
   const Report *ours = last_version(exam), *theirs = last_version(local);
-  const bool is_adopted = ours && theirs && ours->id == theirs->id;
-  // A late report has all its regions, unless another text already had its id.
-  const auto is_stored = [&](const Report& one) {
-    return !is_version(one.kind) || std::ranges::count(exam.reports, one.text, &Report::text) > 0 ||
-           ctx.state.parked().find(one.id);
-  };
-  if (theirs && !is_adopted && std::ranges::all_of(local.reports, is_stored)) return;
+  const bool is_adopted = ours && theirs && ours->id == theirs->id && ours->text == theirs->text;
+  if (theirs && !is_adopted) return;  // it is a late report, with all its regions
   if (is_adopted) std::swap(others, exam.regions);
   const bool is_doubtful = !is_adopted && is_other_exam(ctx, exam, local);
   for (RegionText& region : others) {

@@ -6,6 +6,7 @@
 
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/filing.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/state/blank.hpp"
 
@@ -25,8 +26,10 @@ void take_parked_in(Context& ctx, Exam& exam) {
     const bool is_full = exam.reports.size() >= limits::reports_per_exam;
     if (report.settled && is_full) continue;
     ctx.state.erase_parked(report.id);
-    const bool is_there = std::any_of(exam.reports.begin(), exam.reports.end(),
-                                      [&](const Report& r) { return r.id == report.id; });
+    report.id = id_to_store(ctx, &exam, report);
+    const bool is_there = levels::compares_words(ctx.level())
+                              ? has_signed_text(exam, report.id)
+                              : std::ranges::count(exam.reports, report.id, &Report::id) > 0;
     if (is_there) continue;
     if (report.settled) {
       exam.reports.emplace_back(std::move(report)).kind = ReportKind::late;
