@@ -18,12 +18,17 @@ struct OneSignature : testing::Test, TwoRooms {
     const ExamId region =
         asker.say(AskRead{exam, Purpose::region, {}, Region::abdomen_pelvis, {}, false, "?"}).exam;
     const Sign sign{region, {}, region_signature, "spleen"};
-    EXPECT_EQ(takes(night, p_lea, region).say(sign).code, Errc::ok);
+    EXPECT_EQ(takes(night, p_pia, region).say(sign).code, Errc::ok);
   }
   static void mia_signs(Night& night, ExamId exam, bool is_split) {
     Actor& mia = takes(night, p_mia, exam);
     if (is_split) adds_region(night, mia, exam);
     EXPECT_EQ(mia.say(Sign{exam, {}, signature, "normal head"}).code, Errc::ok);
+  }
+  void local_report_returns(bool is_split) {
+    mia_signs(local(), here, is_split);
+    EXPECT_EQ(local().acknowledge(here).code, Errc::ok);
+    EXPECT_EQ(hand_over(here), exam);
   }
   void anne_signs() { EXPECT_EQ(takes(shared, p_anne, exam).sign(exam, 1).code, Errc::ok); }
   void forward(PersonId author, ReportId id, const std::string& text) {
@@ -42,78 +47,76 @@ struct OneSignature : testing::Test, TwoRooms {
            });
   }
 
+  ExamId exam, here;
+};
+
+struct CopiedExam : OneSignature {
   void SetUp() override {
+    exam = shared.ready("1");
     open();
     here = copy(exam);
   }
-  const ExamId exam = shared.ready("1");
-  ExamId here;
 };
 
-TEST_F(OneSignature, ItsForwardedTextDoesNotHideTheLocalReportWithARegion) {
+TEST_F(CopiedExam, AForwardedTextDoesNotHideTheLocalReportWithARegion) {
   anne_signs();
   forward(p_mia, signature, "normal head");
   EXPECT_EQ(shared.head().settle(exam, signature.value, false).code, Errc::ok);
-  mia_signs(local(), here, true);
-  hand_over(here);
+  local_report_returns(true);
   EXPECT_TRUE(duty_head_has("spleen"));
   EXPECT_EQ(shared.head().settle(exam, late_texts().back().id.value, false).code, Errc::ok);
   EXPECT_FALSE(has(shared.exam(exam).flags, ExamFlag::late_report)) << "each can be settled";
 }
 
-TEST_F(OneSignature, TheSameWordsAreStoredOnce) {
+TEST_F(CopiedExam, TheSameWordsAreStoredOnce) {
   anne_signs();
   forward(p_mia, signature, "normal head\n");
-  mia_signs(local(), here, false);
-  hand_over(here);
+  local_report_returns(false);
   EXPECT_EQ(late_texts().size(), 1U);
 }
 
-TEST_F(OneSignature, ItsSharedVersionDoesNotHideTheLocalReportWithARegion) {
+TEST_F(CopiedExam, TheSharedVersionDoesNotHideTheLocalReportWithARegion) {
   mia_signs(shared, exam, false);
-  mia_signs(local(), here, true);
-  hand_over(here);
+  local_report_returns(true);
   EXPECT_TRUE(duty_head_has("spleen"));
 }
 
 TEST_F(OneSignature, TheHospitalsAnswerCountsOnlyForTheWordsThatItGot) {
+  const Request order = open().request("1");
+  here = local().complete(local().accepted(submit(order)));  // its report goes out as final
+  exam = shared.complete(shared.accepted(shared.submit(lyon, order, "A").exam));
   mia_signs(shared, exam, true);
-  mia_signs(local(), here, false);
-  EXPECT_EQ(local().acknowledge(here).code, Errc::ok);
-  hand_over(here);
-  EXPECT_EQ(shared.state(exam), ExamState::validated);
+  local_report_returns(false);
+  EXPECT_EQ(shared.exam(exam).deliveries.front().state, DeliveryState::pending);
   EXPECT_TRUE(late_texts().empty());
 }
 
-TEST_F(OneSignature, AClosedExamKeepsBothTexts) {
+TEST_F(CopiedExam, AClosedExamKeepsBothTexts) {
   anne_signs();
   shared.acknowledge(exam);
-  shared.pass(shared.room.state().directory().rules.close_after + 1_min);
+  shared.wait(13_h);
   ASSERT_FALSE(shared.has_exam(exam));
   Reopen reopen{exam, "late report"};
   reopen.record = shared.archive.back().bytes;
   forward(p_mia, signature, "normal head");
-  mia_signs(local(), here, true);
-  hand_over(here);
+  local_report_returns(true);
   ASSERT_EQ(shared.node(lyon, reopen).code, Errc::ok);
   EXPECT_TRUE(duty_head_has("spleen"));
 }
 
-TEST_F(OneSignature, ARegionReachesTheLocalReportAlthoughALateTextHasItsId) {
+TEST_F(CopiedExam, ARegionReachesTheLocalReportAlthoughALateTextHasItsId) {
   adds_region(shared, takes(shared, p_anne, exam), exam);
-  forward(p_lea, region_signature, "liver");
-  mia_signs(local(), here, false);
-  hand_over(here);
+  forward(p_pia, region_signature, "liver");
+  local_report_returns(false);
   const Report& newest = shared.exam(exam).reports.back();
   EXPECT_EQ(newest.kind, ReportKind::correction);
   EXPECT_TRUE(newest.text.ends_with("spleen"));
   EXPECT_TRUE(duty_head_has("liver"));
 }
 
-TEST_F(OneSignature, TheAdoptedLocalReportLeavesALateTextWithOtherWords) {
+TEST_F(CopiedExam, TheAdoptedLocalReportLeavesALateTextWithOtherWords) {
   forward(p_mia, signature, "contusion");
-  mia_signs(local(), here, false);
-  hand_over(here);
+  local_report_returns(false);
   ASSERT_EQ(late_texts().size(), 1U);
   EXPECT_EQ(late_texts()[0].text, "contusion");
   EXPECT_NE(late_texts()[0].id, signature);

@@ -300,6 +300,16 @@ inline void replace_report_locally(History& h) {
   hand_over({3});
 }
 
+inline void sign_other_words_under_one_id(History& h) {
+  const ExamId id = start_reading(h, accept_order(h, ct_order("A")));
+  const ExamId copy = start_reading(h, continue_alone(h, id), p_mia);
+  h.send(p_mia, Sign{copy, epoch_of(h, copy), {1}, "local"});
+  h.send(a_node, DeliveryResult{copy, {1}, 0, DeliveryOutcome::acked, "AA"});
+  h.is_local = false;
+  h.send(a_node, FileReport{p_mia, h.now, Sign{id, {}, {1}, "forwarded"}});
+  return_all_exams(h);
+}
+
 /// Raising the level trims a crowded roster, offers a child's exam, and leaves an old order idle.
 inline void prepare_upgrade(History& h) {
   accept_order(h, ct_order("B", 2), Urgency::p1);
@@ -338,7 +348,8 @@ inline std::uint64_t level_12_scripts(Level level, std::uint64_t hash) {
                             add_to_signed_region,
                             repeat_countersigned_texts,
                             settle_texts_of_opinion,
-                            replace_report_locally})
+                            replace_report_locally,
+                            sign_other_words_under_one_id})
     hash = run_script(script, d, level, hash).hash;
   History upgraded = run_script(prepare_upgrade, d, Level{11}, hash);
   upgraded.send(a_node, SetLevel{level});
