@@ -15,20 +15,20 @@
 namespace vigie::room {
 namespace {
 
-/// 0: the exam has no such version.
-ReportId report_at(const Exam& exam, ReportVersion version) {
+/// nullptr: the exam has no such version.
+const Report* report_at(const Exam& exam, ReportVersion version) {
   const auto at = std::ranges::find(exam.reports, version, &Report::version);
-  return version && at != exam.reports.end() ? at->id : ReportId{};
+  return version && at != exam.reports.end() ? &*at : nullptr;
 }
 
-/// Both rooms have the same text as that version, so the hospital's answer to one counts for both.
+/// That version of the local exam says all that the shared one does, or neither exists. What
+/// followed the local version, such as an addendum or an acknowledgement, then counts here too.
 bool is_same_version(const Context& ctx, const Exam& exam, const Exam& local,
                      ReportVersion version) {
-  const auto ours = std::ranges::find(exam.reports, version, &Report::version);
-  const auto theirs = std::ranges::find(local.reports, version, &Report::version);
-  if (report_at(exam, version) != report_at(local, version)) return false;
-  return !report_at(exam, version) || !levels::compares_words(ctx.level()) ||
-         has_words(*theirs, *ours);
+  const Report *ours = report_at(exam, version), *theirs = report_at(local, version);
+  if (!ours || !theirs) return ours == theirs;
+  return ours->id == theirs->id &&
+         (!levels::compares_words(ctx.level()) || has_words(*theirs, *ours));
 }
 
 bool is_next_version(const Context& ctx, const Exam& exam, const Exam& local,
@@ -37,9 +37,8 @@ bool is_next_version(const Context& ctx, const Exam& exam, const Exam& local,
   if (report.kind == ReportKind::final_) {
     return is_open(exam) && !is_other_exam(ctx, exam, local);
   }
-  const ReportVersion before = previous(report.version);
   return is_final(exam.state) && exam.reports.size() < limits::reports_per_exam &&
-         report_at(exam, before) == report_at(local, before) &&
+         is_same_version(ctx, exam, local, previous(report.version)) &&
          !is_another(exam.request.patient_key, local.request.patient_key);
 }
 
@@ -75,7 +74,7 @@ void join_change_ack(Context& ctx, Exam& exam, const Arrival& arrival) {
   const bool is_acked = arrival.has_new(EventKind::change_acked) &&
                         !has(local.flags, ExamFlag::unacked_change) && has_same_values(exam, local);
   if (!is_acked || !has(exam.flags, ExamFlag::unacked_change) || is_being_read(exam)) return;
-  if (report_at(exam, newest) != report_at(local, newest)) return;
+  if (!is_same_version(ctx, exam, local, newest)) return;
   TimelineItem ack;
   for (const TimelineItem& item : local.timeline) {
     if (is_event(item, EventKind::change_acked)) ack = item;
@@ -139,9 +138,9 @@ void store_as_late_report(Context& ctx, Exam& exam, const Exam& local, Report re
 
 void join_late_reports(Context& ctx, Exam& exam, const Exam& local) {
   for (Report report : local.reports) {
+    if (report.kind != ReportKind::late) continue;
     report.id = id_to_store(ctx, &exam, report);
-    const bool is_known = has_signed_text(exam, report.id) || ctx.state.parked().find(report.id);
-    if (report.kind != ReportKind::late || is_known) continue;
+    if (has_signed_text(exam, report.id) || ctx.state.parked().find(report.id)) continue;
     report.index = ctx.index;
     store_as_late_report(ctx, exam, local, std::move(report));
   }
@@ -151,8 +150,9 @@ void join_late_reports(Context& ctx, Exam& exam, const Exam& local) {
 /// other words stays, under another id.
 void remove_late_copy(const Context& ctx, Exam& exam, const Report& version) {
   std::erase_if(exam.reports, [&](const Report& known) {
-    return known.id == version.id && known.kind != ReportKind::preliminary &&
-           (!levels::compares_words(ctx.level()) || has_words(version, known));
+    if (known.kind == ReportKind::preliminary) return false;
+    if (!levels::compares_words(ctx.level())) return known.id == version.id;
+    return (known.id == version.id || known.id == second_id(version)) && has_words(version, known);
   });
   for (Report& known : exam.reports) {
     if (known.id == version.id && known.kind == ReportKind::late) known.id = second_id(known);

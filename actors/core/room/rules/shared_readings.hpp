@@ -22,7 +22,7 @@ RegionText region_text_of(const State& state, const Exam& child, const Report& t
 bool store_region_text(const State& state, Exam& parent, const RegionText& region);
 /// `basis` with the texts and critical marks of all regions.
 Report whole_report(const State& state, const Exam& exam, Report basis);
-/// `whole` has every region of `part`, word for word. The headings may differ.
+/// `whole` has every region of `part`, word for word.
 bool has_words(const Report& whole, const Report& part);
 /// The author has read several regions, and the correction does not say which one it replaces.
 bool needs_region_heading(const Exam& exam, PersonId author, std::string_view correction);

@@ -238,12 +238,20 @@ bool store_region_text(const State& state, Exam& parent, const RegionText& regio
 
 bool has_words(const Report& whole, const Report& part) {
   const auto as_lines = [](std::string_view text) { return '\n' + std::string(text) + '\n'; };
-  const std::string all = as_lines(without_blank_ends(whole.text));
+  const std::string stored = without_incomplete_notice(whole.text);
   const std::string wanted = without_incomplete_notice(part.text);
-  return whole.text == part.text ||
-         std::ranges::all_of(region_blocks(wanted), [&](const RegionBlock& block) {
-           return block.text.empty() || all.find(as_lines(block.text)) != all.npos;
-         });
+  std::vector<RegionBlock> unused = region_blocks(stored);
+  for (const RegionBlock& block : region_blocks(wanted)) {
+    if (block.text.empty()) continue;
+    const auto match = std::ranges::find_if(unused, [&](const RegionBlock& one) {
+      const bool is_other_region =
+          !one.heading.empty() && !block.heading.empty() && one.title() != block.title();
+      return !is_other_region && as_lines(one.text).find(as_lines(block.text)) != std::string::npos;
+    });
+    if (match == unused.end()) return false;
+    unused.erase(match);  // two regions can have the same words, such as "RAS"
+  }
+  return true;
 }
 
 bool needs_region_heading(const Exam& exam, PersonId author, std::string_view correction) {

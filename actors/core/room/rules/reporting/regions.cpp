@@ -34,6 +34,12 @@ void add_region(Context& ctx, Exam& exam, const RegionText& region) {
     send_preliminary(ctx, exam, whole_report(ctx.state, exam, region.text));
 }
 
+void keep_late_once(Context& ctx, Exam& exam, Report text) {
+  text.kind = ReportKind::late;
+  text.id = id_to_store(ctx, &exam, text);
+  if (!has_signed_text(exam, text.id)) (void)keep_late(ctx, exam, std::move(text));
+}
+
 const Report* last_version(const Exam& exam) {
   const auto found =
       std::ranges::find_if(exam.reports.rbegin(), exam.reports.rend(), is_version, &Report::kind);
@@ -82,13 +88,13 @@ void join_regions(Context& ctx, Exam& exam, const Exam& local) {
   for (RegionText& region : others) region.text.index = ctx.index;
   const Report *ours = last_version(exam), *theirs = last_version(local);
   const bool is_adopted = ours && theirs && ours->id == theirs->id && ours->text == theirs->text;
-  if (theirs && !is_adopted) return;  // it is a late report, with all its regions
+  if (theirs && !is_adopted) return;  // join_reports() has stored it with all its regions
   if (is_adopted) std::swap(others, exam.regions);
   const bool is_doubtful = !is_adopted && is_other_exam(ctx, exam, local);
   for (RegionText& region : others) {
     if (has_region_text(exam, region) || (!region.reading && !is_open(exam))) continue;
     region.text.version = {};
-    is_doubtful ? (void)keep_late(ctx, exam, region.text) : add_region(ctx, exam, region);
+    is_doubtful ? keep_late_once(ctx, exam, region.text) : add_region(ctx, exam, region);
   }
   // The local room's preliminary report must not replace one that has more regions.
   const Report* newest = preliminary_of(exam);

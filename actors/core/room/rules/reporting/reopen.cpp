@@ -8,6 +8,7 @@
 #include "actors/core/room/rules/filing.hpp"
 #include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
 #include "actors/core/room/state/blank.hpp"
 
 namespace vigie::room {
@@ -27,9 +28,10 @@ void take_parked_in(Context& ctx, Exam& exam) {
     if (report.settled && is_full) continue;
     ctx.state.erase_parked(report.id);
     report.id = id_to_store(ctx, &exam, report);
-    const bool is_there = levels::compares_words(ctx.level())
-                              ? has_signed_text(exam, report.id)
-                              : std::ranges::count(exam.reports, report.id, &Report::id) > 0;
+    const bool is_there = std::ranges::any_of(exam.reports, [&](const Report& known) {
+      return known.id == report.id &&
+             (!levels::compares_words(ctx.level()) || has_words(known, report));
+    });
     if (is_there) continue;
     if (report.settled) {
       exam.reports.emplace_back(std::move(report)).kind = ReportKind::late;

@@ -20,10 +20,10 @@ struct OneSignature : testing::Test, TwoRooms {
     const Sign sign{region, {}, region_signature, "spleen"};
     EXPECT_EQ(takes(night, p_pia, region).say(sign).code, Errc::ok);
   }
-  static void mia_signs(Night& night, ExamId exam, bool is_split) {
+  void mia_signs(Night& night, ExamId exam, bool is_split) {
     Actor& mia = takes(night, p_mia, exam);
     if (is_split) adds_region(night, mia, exam);
-    EXPECT_EQ(mia.say(Sign{exam, {}, signature, "normal head"}).code, Errc::ok);
+    EXPECT_EQ(mia.say(Sign{exam, {}, signature, main_words}).code, Errc::ok);
   }
   void local_report_returns(bool is_split) {
     mia_signs(local(), here, is_split);
@@ -48,6 +48,7 @@ struct OneSignature : testing::Test, TwoRooms {
   }
 
   ExamId exam, here;
+  std::string main_words = "normal head";
 };
 
 struct CopiedExam : OneSignature {
@@ -73,6 +74,14 @@ TEST_F(CopiedExam, TheSameWordsAreStoredOnce) {
   forward(p_mia, signature, "normal head\n");
   local_report_returns(false);
   EXPECT_EQ(late_texts().size(), 1U);
+}
+
+TEST_F(CopiedExam, TwoRegionsWithTheSameWordsAreTwoTexts) {
+  main_words = "spleen";
+  anne_signs();
+  forward(p_mia, signature, main_words);
+  local_report_returns(true);
+  EXPECT_TRUE(duty_head_has("ABDOMEN ET PELVIS"));
 }
 
 TEST_F(CopiedExam, TheSharedVersionDoesNotHideTheLocalReportWithARegion) {
