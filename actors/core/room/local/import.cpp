@@ -105,17 +105,44 @@ void queue_unsettled_deliveries(Context& ctx, Exam& exam, const Arrival& arrival
   }
 }
 
+/// A local room that was restored from an older copy gives its numbers again.
+bool is_id_taken(const State& state, ExamId id) {
+  return state.exams().find(id) || state.orders().find(id) || state.imports().find(id);
+}
+
+/// The exam is counted when it is created, which may never happen.
+ExamId reserve_exam_id(Context& ctx) {
+  const ExamId id = next_exam_id(ctx);
+  --ctx.state.edit_scalars().submitted;
+  return id;
+}
+
+/// Each region must name the shared exam of its reading. Under its local id, the text of another
+/// reading could replace it. @param family The parent, then its children.
+void renumber_regions(Context& ctx, std::span<Arrival> family) {
+  for (RegionText& region : family.front().exam.regions) {
+    const auto child =
+        std::ranges::find(family, region.reading, [](const Arrival& one) { return one.exam.id; });
+    if (child == family.end()) continue;
+    const ImportRecord* known = ctx.state.imports().find(region.reading);
+    if (known && known->room == child->exam.local.room) {
+      region.reading = known->exam;
+    } else if (is_id_taken(ctx.state, region.reading)) {
+      region.reading = child->reserved_id = reserve_exam_id(ctx);
+    }
+  }
+}
+
 ExamId create_imported(Context& ctx, const Arrival& arrival, const OrderRecord& order) {
   const auto twins = twins_of(ctx.state, arrival.exam, arrival.twins, arrival.position);
   Exam copy = arrival.exam;
   copy.unlinked_studies.clear();
-  const bool is_id_taken = ctx.state.exams().find(copy.id) || ctx.state.orders().find(copy.id) ||
-                           ctx.state.imports().find(copy.id);
-  if (is_id_taken) {
-    copy.id = next_exam_id(ctx);
-  } else {
-    ++ctx.state.edit_scalars().submitted;
+  if (arrival.reserved_id) {
+    copy.id = arrival.reserved_id;
+  } else if (is_id_taken(ctx.state, copy.id)) {
+    copy.id = reserve_exam_id(ctx);
   }
+  ++ctx.state.edit_scalars().submitted;
   detach_from_room(ctx, copy);
   set_flag(copy, ExamFlag::goes_preliminary, false);
   if (!copy.parent) register_order(ctx, copy, order);
@@ -123,7 +150,7 @@ ExamId create_imported(Context& ctx, const Arrival& arrival, const OrderRecord& 
   end_move(ctx, exam);
   keep_for_reader(ctx, exam, arrival.exam);
   exam.local = {};
-  if (is_id_taken) exam.local.numbers = {arrival.exam.id};
+  if (exam.id != arrival.exam.id) exam.local.numbers = {arrival.exam.id};
   queue_unsettled_deliveries(ctx, exam, arrival);
   announce_arrival(ctx, exam, EventKind::exam_imported);
   if (!exam.parent) report_twins(ctx, exam, twins);
@@ -348,9 +375,11 @@ Answer on_import_exams(Context& ctx, const ImportExams& command) {
   Answer answer;
   answer.duplicate = true;
   for (std::size_t i = 0; i < transfers.size(); ++i) {
-    for (Exam& exam : transfers[i].exams) {
-      if (import_exam(ctx, {std::move(exam), command.twins, i}, transfers[i]))
-        answer.duplicate = false;
+    std::vector<Arrival> family;
+    for (Exam& exam : transfers[i].exams) family.push_back({std::move(exam), command.twins, i});
+    renumber_regions(ctx, family);
+    for (Arrival& arrival : family) {
+      if (import_exam(ctx, std::move(arrival), transfers[i])) answer.duplicate = false;
     }
   }
   return answer;

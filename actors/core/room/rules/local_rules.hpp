@@ -102,6 +102,7 @@ struct Arrival {
   std::span<const Twin> twins;              ///< of the command
   std::size_t position = 0;                 ///< of its record there
   std::optional<ImportRecord> before = {};  ///< of its previous import
+  ExamId reserved_id = {};                  ///< in place of its own, which is taken
   /// Does its timeline have that event since the previous import?
   bool has_new(EventKind kind) const;
   /// Was the report imported as a version before?

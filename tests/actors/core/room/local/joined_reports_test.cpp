@@ -1,4 +1,4 @@
-// T41: two rooms can have different texts under one report id, and the return loses neither.
+// T41: two rooms can have different texts under one id, and the return loses neither.
 #include "tests/actors/core/room/two_rooms.hpp"
 
 namespace vigie::room::test {
@@ -129,6 +129,26 @@ TEST_F(CopiedExam, TheAdoptedLocalReportLeavesALateTextWithOtherWords) {
   ASSERT_EQ(late_texts().size(), 1U);
   EXPECT_EQ(late_texts()[0].text, "contusion");
   EXPECT_NE(late_texts()[0].id, signature);
+}
+
+TEST_F(CopiedExam, ARegionIsNotReplacedByAnotherReadingWithItsLocalNumber) {
+  std::unique_ptr<Night> first = std::move(room);
+  // Another room gives the same numbers, as one from a restored disk does.
+  const auto id = static_cast<std::uint64_t>(shared.at.value) + 1;
+  room = std::make_unique<Night>(local_founding(shared.room.state(), marseille, id), shared.at);
+  ASSERT_EQ(copy(exam), here);
+  std::swap(first, room);
+  const AskRead ask{here, Purpose::region, {}, Region::abdomen_pelvis, {}, false, "?"};
+  Actor& mia = local().read(p_mia);
+  mia.free();
+  mia.accept_offer(here);
+  const ExamId waiting = mia.say(ask).exam;
+  hand_over(here);
+  std::swap(first, room);
+  local_report_returns(true);
+  EXPECT_EQ(takes(shared, p_lea, waiting).say(Sign{waiting, {}, {11}, "liver"}).code, Errc::ok);
+  const std::string& text = shared.exam(exam).reports.back().text;
+  EXPECT_TRUE(text.find("spleen") != text.npos && text.ends_with("liver")) << text;
 }
 
 }  // namespace
