@@ -167,8 +167,8 @@ class Case(EndToEnd):
 
     def return_home(self) -> None:
         self.centres.repair()
-        if any(user.tab.has_moved() for user in self.users):  # by themselves, they would take a minute
-            self.centres.kill9(*("board-" + site for site in SITES if site != HOME))
+        # A page would take a minute to return, and a board keeps the last case's session for some seconds.
+        self.centres.kill9(*("board-" + site for site in SITES if site != HOME))
         for user in self.users:
             user.tab.wait("the own board", lambda: not user.tab.has_moved() and user.service())
         self.centres.repair()
