@@ -24,6 +24,8 @@ constexpr std::size_t bytes_per_round = 8 * 1024 * 1024;
 constexpr std::size_t client_frames_read_per_round = 8192;
 /// Keeps a round short, so that a new order or a peer's frame waits for little other work.
 constexpr std::int64_t client_cost_per_round_us = 20'000;
+/// Far below any heartbeat's timeout, and long enough that short rounds need no system call.
+constexpr std::int64_t busy_poll_interval_ms = 2;
 
 /// Order of the fixed descriptors in waits_; the monitors follow.
 struct Wait {
@@ -269,8 +271,12 @@ void LinkThread::loop() {
     serve_clients();
     if (wake_due()) handler_.on_wake();
     if (std::exchange(told_, false)) handler_.after_batch();
-    if (!outbox_.empty()) continue;
-    if (!peers_ready_ && !clients_ready_) sleep();
+    const bool is_idle = outbox_.empty() && !peers_ready_ && !clients_ready_;
+    if (is_idle && mailbox_.prepare_sleep()) {
+      sleep();
+    } else {
+      poll_while_busy();
+    }
   }
 }
 
@@ -455,7 +461,6 @@ bool LinkThread::wake_due() {
 }
 
 void LinkThread::sleep() {
-  if (!mailbox_.prepare_sleep()) return;
   constexpr std::int64_t wait_max_ms = 60'000;
   std::optional<BootTime> due = has_credit() ? clients_.next_due() : std::nullopt;
   if (const BootTime wake{wake_at_.load()}) due = std::min(due.value_or(wake), wake);
@@ -468,10 +473,23 @@ void LinkThread::sleep() {
     yield_policy_.took(steady_us() - begun);
     ready = ::poll(waits_.data(), waits_.size(), 0);
   }
-  VIGIE_ASSERT(ready >= 0 || errno == EINTR);
+  note_ready_sockets(ready);
   stats_.wakeups.add();
+  mailbox_.awake(ready > 0 && waits_[Wait::mail].revents != 0);
+}
+
+/// Only poll() finds the peers' frames, new connections and lost links. A flood of queries can keep
+/// the thread from sleeping for many seconds, so it polls between rounds too.
+void LinkThread::poll_while_busy() {
+  if (boot_ms() - polled_at_ms_ < busy_poll_interval_ms) return;
+  note_ready_sockets(::poll(waits_.data(), waits_.size(), 0));
+}
+
+/// `ready` is the result of poll().
+void LinkThread::note_ready_sockets(int ready) {
+  VIGIE_ASSERT(ready >= 0 || errno == EINTR);
+  polled_at_ms_ = boot_ms();
   const auto fired = [&](std::size_t at) { return ready > 0 && waits_[at].revents != 0; };
-  mailbox_.awake(fired(Wait::mail));
   peers_ready_ |= fired(Wait::peers);
   clients_ready_ |= fired(Wait::clients);
   zap_ready_ |= fired(Wait::peer_zap) || fired(Wait::client_zap) || fired(Wait::accepts);

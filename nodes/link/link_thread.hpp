@@ -80,6 +80,8 @@ class LinkThread {
   bool has_credit();
   bool above(std::size_t part) const;
   void sleep();
+  void poll_while_busy();
+  void note_ready_sockets(int ready);
   bool wake_due();
   void build_waits();
   bool on_link_thread() const { return std::this_thread::get_id() == thread_id_.load(); }
@@ -117,6 +119,7 @@ class LinkThread {
   std::vector<PeerFrame> peer_frames_;
   std::vector<pollfd> waits_;
   YieldPolicy yield_policy_;
+  std::int64_t polled_at_ms_ = 0;
   bool peers_ready_ = true;
   bool clients_ready_ = true;
   bool zap_ready_ = true;
