@@ -112,11 +112,13 @@ class People(Web):
         reader.type("Compte rendu", " À revoir")
         reader.reads("enregistré")
 
-        # The browser dies with half a report. Another finds all of it.
+        # The browser dies with half a report. Another finds all of it, at the board that the first moved to.
         reader.end()
         again = self.window(site="bordeaux")
         self.log_in(again)
         again.reads("Cet examen vous est réservé", 30)
+        again.wait("the draft", lambda: "À revoir" in again.run(
+            "return document.querySelector('[data-purpose=report]')?.value ?? ''"))
         again.type("Compte rendu", " à 24 h.")
         again.press("Relire et signer")
         written = ("Pas de saignement.", "Pas de fracture.", "À revoir", "à 24 h.")
