@@ -17,8 +17,7 @@ class BusyHandler : public Recorder {
   void after_batch() override {
     if (!is_busy) return;
     if (work_ == Work::calls) return link->call([] {});
-    link->send_clients({{ConnectionId{71}, "reply"}});
-    link->wake_at(BootTime{1});  // already due, so the next round ends here too
+    link->send_clients({{ConnectionId{71}, "reply"}});  // reported as gone, which ends a batch
   }
 
   std::atomic<bool> is_busy{false};
@@ -51,6 +50,10 @@ class BusyLink : public ::testing::TestWithParam<Work> {
     ASSERT_TRUE(peer_.until([&] { return !peer_.up.empty(); }));
     busy_.start();
     ASSERT_TRUE(eventually([&] { return busy_.is_busy.load(); }));
+  }
+
+  void TearDown() override {
+    if (busy_link_) busy_link_->stop();  // its handler still uses it
   }
 
   const KeyPair busy_keys_ = make_key_pair();
