@@ -58,8 +58,11 @@ constexpr bool is_result_call(TaskKind kind) {
 }
 /// T16: `report` is the exam's first version. Frees the reader who had it, and gives them the next.
 void validate(Context& ctx, Exam& exam, Report report);
+/// The exam for which a version's author wrote it. A child exam is a replacement or a region.
+enum class WrittenFor : std::uint8_t { this_exam, child_exam };
 /// Adds `report`, whose kind is set, as the next version of a signed exam and delivers it.
-void add_version(Context& ctx, Exam& exam, Report report);
+void add_version(Context& ctx, Exam& exam, Report report,
+                 WrittenFor written_for = WrittenFor::this_exam);
 /// T16b: stores it beside the exam, for the exam's current reader.
 Answer keep_late(Context& ctx, Exam& exam, Report report);
 /// Requires the hospital's acknowledgement if `report` has a critical result.

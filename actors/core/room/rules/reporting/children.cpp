@@ -170,7 +170,7 @@ void child_was_read(Context& ctx, Exam& child) {
   if (child.purpose != Purpose::replacement) return deliver_answer(ctx, parent, child);
   Report report = child.reports.back();
   report.kind = ReportKind::correction;
-  add_version(ctx, parent, std::move(report));
+  add_version(ctx, parent, std::move(report), WrittenFor::child_exam);
 }
 
 bool needs_replacement(const State& state, const Exam& parent) {

@@ -25,7 +25,7 @@ void add_region_to_signed(Context& ctx, Exam& exam, const RegionText& region) {
   if (needs_person) return (void)keep_late(ctx, exam, std::move(text));
   if (!store_region_text(ctx.state, exam, region)) return;
   text.kind = ReportKind::correction;
-  add_version(ctx, exam, whole_report(ctx.state, exam, std::move(text)));
+  add_version(ctx, exam, whole_report(ctx.state, exam, std::move(text)), WrittenFor::child_exam);
 }
 
 void add_region(Context& ctx, Exam& exam, const RegionText& region) {

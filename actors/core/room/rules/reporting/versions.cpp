@@ -37,15 +37,25 @@ void notify_earlier_readers(Context& ctx, Exam& exam, PersonId author) {
   notify_read_twice(ctx, exam, std::move(readers));
 }
 
+/// T62: the author of `sent` knew `held` when they wrote it.
+bool was_known(Level level, const Report& held, const Report& sent, WrittenFor written_for) {
+  if (held.author != sent.author) return false;
+  if (!levels::tracks_answers(level)) return true;
+  // A child exam does not show its parent's held texts, and another person can adopt its text.
+  if (written_for == WrittenFor::child_exam) return false;
+  // A forwarded or imported correction can arrive after a newer one.
+  return held.at <= sent.at;
+}
+
 /// A correction also replaces those that its author tried before it, unless they are critical.
-void drop_held_copies(Exam& exam, const Report& sent) {
+void drop_held_copies(Level level, Exam& exam, const Report& sent, WrittenFor written_for) {
   const auto is_copy = [&](const Report& held) {
     return held.kind == sent.kind && held.text == sent.text &&
            (held.critical.empty() || !sent.critical.empty());
   };
   for (Report& held : exam.held_texts) {
     if (is_copy(held) || sent.kind != ReportKind::correction) break;
-    held.settled |= held.kind == sent.kind && held.author == sent.author &&
+    held.settled |= held.kind == sent.kind && was_known(level, held, sent, written_for) &&
                     (held.critical.empty() || !sent.critical.empty());
   }
   std::erase_if(exam.held_texts, is_copy);
@@ -189,11 +199,11 @@ void validate(Context& ctx, Exam& exam, Report report) {
   if (was_given) next_for(ctx, previous_holder);
 }
 
-void add_version(Context& ctx, Exam& exam, Report report) {
+void add_version(Context& ctx, Exam& exam, Report report, WrittenFor written_for) {
   take_back(ctx, exam);
   const ReportKind kind = report.kind;
   const bool retracts = retracts_phoned_finding(ctx, exam, report);
-  drop_held_copies(exam, report);
+  drop_held_copies(ctx.level(), exam, report, written_for);
   const ReportVersion version = report.version = next_version(exam);
   const SessionId previous_author = responsible_reader(ctx.state, exam);
   exam.reports.push_back(std::move(report));

@@ -253,5 +253,40 @@ TEST_F(Admitted, AnOutdatedTextThatIsForwardedAfterTheLeaseIsALateReport) {
   EXPECT_EQ(night.exam(exam).reports.at(0).kind, ReportKind::late);
 }
 
+/// Anne has signed, and her outdated correction is held.
+struct HeldCorrection : Admitted {
+  void SetUp() override {
+    start(anne);
+    change(Side::right);
+    sign(anne, "right knee", 2);
+    night.wait(2_s);
+    forward("left knee", 1, night.at);
+    ASSERT_TRUE(is_due(TaskKind::unsent_revision));
+  }
+  void forward(const char* text, std::uint32_t revision, FedTime written) {
+    const ReviseReport correction{exam, {++id}, ReportKind::correction, text, "", false, revision};
+    night.node(lyon, FileReport{p_anne, written, correction});
+  }
+};
+
+TEST_F(HeldCorrection, ItsAuthorsNextCorrectionSettlesIt) {
+  EXPECT_EQ(revise(anne, ReportKind::correction, "fracture", 2).code, Errc::ok);
+  EXPECT_FALSE(is_due(TaskKind::unsent_revision));
+}
+
+TEST_F(HeldCorrection, AnOlderCorrectionThatArrivesLaterLeavesItsTask) {
+  forward("fracture", 2, night.at - 1_s);
+  EXPECT_EQ(night.exam(exam).reports.back().text, "fracture");
+  EXPECT_TRUE(is_due(TaskKind::unsent_revision));
+}
+
+TEST_F(HeldCorrection, AnAdoptedReplacementLeavesItsTask) {
+  revise(anne, ReportKind::withdrawal, "wrong");
+  anne.say(Sign{child(Purpose::replacement), {}, {++id}, "fracture"});
+  EXPECT_EQ(lea.settle(take(Purpose::replacement), id, true).code, Errc::ok);
+  EXPECT_EQ(night.exam(exam).reports.back().text, "fracture");
+  EXPECT_TRUE(is_due(TaskKind::unsent_revision));
+}
+
 }  // namespace
 }  // namespace vigie::room::test
