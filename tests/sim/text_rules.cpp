@@ -46,6 +46,12 @@ bool was_sent_to_hospital(const Exam& exam, const std::string& words) {
          std::ranges::any_of(exam.to_hospital, is_instruction);
 }
 
+bool has_region_by(const Exam& exam, ExamId reading, PersonId author) {
+  return std::ranges::any_of(exam.regions, [&](const RegionText& one) {
+    return one.reading == reading && one.text.author == author;
+  });
+}
+
 ExamId parent_or_self(const room::State& state, ExamId id) {
   const Exam* exam = state.exams().find(state.resolve(id));
   return exam && exam->parent ? exam->parent : state.resolve(id);
@@ -204,8 +210,8 @@ TextRules::Place TextRules::place_of(const Step& step, Line& line) {
       return Place::finished;
     if (const Report* current = current_text_with(*parent, line.words)) {
       // A colleague may have written the same words, while the region itself is a late text.
-      const bool is_colleagues = line.is_region && std::ranges::count(parent->regions, line.reading,
-                                                                      &RegionText::reading) == 0;
+      const bool is_colleagues =
+          line.is_region && !has_region_by(*parent, line.reading, line.author);
       if (is_colleagues && waiting_place(step, line) == Place::late) return Place::late;
       line.since = std::min(line.since, current->index);
       return line.is_region || !current->version ? Place::current_report : Place::finished;
