@@ -1,5 +1,6 @@
 """Planned jobs. Each takes at most three commands, loses no order and pages nobody."""
 import contextlib
+import json
 import pathlib
 import tomllib
 from collections.abc import Iterator
@@ -99,6 +100,11 @@ def rotate(federation: Federation) -> None:
         raise Refused(f"the valid keys were {before}, and are {after}")
 
 
+def is_in_service(federation: Federation, name: str, client_file: str) -> bool:
+    status = json.loads(federation.machines[WORKSTATION].type(f"vigie -C {client_file} --json status"))
+    return any(row["site"] == name and row["in_service"] for row in status["sites"])
+
+
 def take_over(federation: Federation) -> None:
     """The founder's workstation is lost while a voter is exchanged. Then a centre moves, and one fails."""
     workstation = federation.machines[WORKSTATION]
@@ -127,5 +133,7 @@ def take_over(federation: Federation) -> None:
     federation.install(elsewhere)
     wait_until("the feed at the new address", lambda: is_accepted(machine.address, "N1"), 60)
     machine.lose()
+    wait_until("the others to miss marseille",
+               lambda: not is_in_service(federation, "marseille", "other/client.toml"), 60)
     federation.install(f"{elsewhere} --rotate-key lyon --wait 0", failure="would lose the quorum")
     federation.log_step("marseille moved; while it was down, a restart of lyon was refused")
