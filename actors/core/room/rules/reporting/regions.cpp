@@ -14,10 +14,24 @@
 namespace vigie::room {
 namespace {
 
+/// A late copy of a region can be settled because that room's report has the region. This decides
+/// nothing about the other room's report, so the copy must not stand for the region there.
+ReportId region_id(const Context& ctx, const Exam& exam, const Report& text) {
+  const ReportId id = id_to_store(ctx, &exam, text);
+  const auto copy = std::ranges::find_if(exam.reports, [&](const Report& known) {
+    return known.id == id && known.kind == ReportKind::late && known.settled;
+  });
+  if (copy == exam.reports.end()) return id;
+  const auto signature = std::ranges::find(exam.reports, ReportKind::final_, &Report::kind);
+  const bool is_report_imported = signature != exam.reports.end() && signature->index == ctx.index;
+  const bool is_copy_imported = copy->index == ctx.index;
+  return is_report_imported || is_copy_imported ? second_id(text) : id;
+}
+
 void add_region_to_signed(Context& ctx, Exam& exam, const RegionText& region) {
   if (region.text.kind == ReportKind::preliminary) return;
   Report text = region.text;
-  text.id = id_to_store(ctx, &exam, text);
+  text.id = region_id(ctx, exam, text);
   if (has_signed_text(exam, text.id)) return;
   text.version = {};
   text.index = ctx.index;
@@ -36,7 +50,7 @@ void add_region(Context& ctx, Exam& exam, const RegionText& region) {
 
 void keep_late_once(Context& ctx, Exam& exam, Report text) {
   text.kind = ReportKind::late;
-  text.id = id_to_store(ctx, &exam, text);
+  text.id = region_id(ctx, exam, text);
   if (!has_signed_text(exam, text.id)) (void)keep_late(ctx, exam, std::move(text));
 }
 

@@ -25,6 +25,19 @@ struct OneSignature : testing::Test, TwoRooms {
     if (is_split) adds_region(night, mia, exam);
     EXPECT_EQ(mia.say(Sign{exam, {}, signature, main_words}).code, Errc::ok);
   }
+  /// Leaves the exam unsigned, with its region in an acknowledged preliminary report.
+  void settles_copy_of_region(Night& night, ExamId id) {
+    Actor& mia = takes(night, p_mia, id);
+    adds_region(night, mia, id);
+    night.node(marseille, FileReport{p_pia, night.at, Sign{id, {}, region_signature, "spleen"}});
+    EXPECT_EQ(mia.settle(id, region_signature.value, false).code, Errc::ok);
+    EXPECT_EQ(mia.release(id).code, Errc::ok);
+    night.node(marseille, DeliveryResult{id, preliminary_version, 0, DeliveryOutcome::acked, "AA"});
+  }
+  bool is_corrected_with(std::string_view words) const {
+    const Report& newest = shared.exam(exam).reports.back();
+    return newest.kind == ReportKind::correction && newest.text.find(words) != std::string::npos;
+  }
   void local_report_returns(bool is_split) {
     mia_signs(local(), here, is_split);
     EXPECT_EQ(local().acknowledge(here).code, Errc::ok);
@@ -74,6 +87,19 @@ TEST_F(CopiedExam, TheSameWordsAreStoredOnce) {
   forward(p_mia, signature, "normal head\n");
   local_report_returns(false);
   EXPECT_EQ(late_texts().size(), 1U);
+}
+
+TEST_F(CopiedExam, ALateCopyThatWasSettledLocallyDoesNotHideItsRegion) {
+  anne_signs();
+  settles_copy_of_region(local(), here);
+  hand_over(here);
+  EXPECT_TRUE(is_corrected_with("spleen"));
+}
+
+TEST_F(CopiedExam, ALateCopyThatWasSettledInTheSharedRoomDoesNotHideItsRegion) {
+  settles_copy_of_region(shared, exam);
+  local_report_returns(false);
+  EXPECT_TRUE(is_corrected_with("spleen"));
 }
 
 TEST_F(CopiedExam, TwoRegionsWithTheSameWordsAreTwoTexts) {
