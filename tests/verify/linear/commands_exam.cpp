@@ -259,7 +259,8 @@ void Commands::operator()(const AcceptOffer& c) {
   if (!exam) return;
   mine(*exam, c.epoch, static_cast<States>(held | bit(S::offered)));
   may(!exam->is(S::offered), {E::wrong_state, E::stale});
-  if (!done()) return;
+  // Accepting a submitted exam again changes nothing, so its author stays free.
+  if (!done() || m.submitted_.contains(c.exam)) return;
   m.put_in_hand(c.exam, *exam, p.session);
   const bool wrote = (exam->may & bit(S::preliminary)) != 0;
   set(c.exam, *exam, wrote ? held : bit(S::reading));

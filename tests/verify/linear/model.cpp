@@ -206,6 +206,7 @@ void Model::go(ExamId id, Exam& exam, States to) {
 
 /// And in nobody else's: who may have had it has it no more.
 void Model::put_in_hand(ExamId id, Exam& exam, SessionId session) {
+  submitted_.erase(id);
   if (const auto had = sessions_.find(exam.holder); had != sessions_.end()) {
     had->second.hand.erase(id);
   }

@@ -68,6 +68,16 @@ TEST(Steering, TheAuthorOfASubmittedReportIsFreeFromLevel12On) {
   }
 }
 
+TEST(Steering, TheAuthorOfASubmittedReportStaysFreeAfterARepeatedAcceptance) {
+  Steering s;
+  s.night.node(SetLevel{Level{12}});
+  const ExamId region = s.ask_read(Purpose::region);
+  s.night.ask(Story::ana, Sign{s.exam, s.epoch, {0x80}, "chest"}, Errc::wrong_state);
+  s.night.ask(Story::ana, AcceptOffer{s.exam, s.epoch});
+  s.night.given(s.night.last(), region, Story::ana);
+  s.sound();
+}
+
 TEST(Steering, ASubmittedReportBecomesFinalOnlyWithItsLastRegion) {
   for (const bool is_region_signed : {false, true}) {
     Steering s;
