@@ -39,7 +39,7 @@ bool is_answer_pending(const Exam& parent, const Exam& child, const Report& answ
     return one.reading == child.id && one.text.text == answer.text;
   };
   const auto is_instruction = [&](const Instruction& one) {
-    return one.is_pending() && one.text == answer.text;
+    return child.answer_for == Role::requester && one.is_pending() && one.text == answer.text;
   };
   return child.is_answer_unread || std::ranges::any_of(parent.regions, is_region) ||
          std::ranges::any_of(parent.to_hospital, is_instruction);
