@@ -23,8 +23,16 @@ void Replica::arm_election() {
 void Replica::hard_persisted() {
   // An election that had a winner is over, even if that leader has failed since.
   const bool is_decided = leader_ || leader_heard_in_ == hard_.term;
-  if (is_decided || !hard_.vote) return;
+  if (is_decided || !hard_.vote || candidate_lost_in_ == hard_.term) return;
   quiet_until_ = now_ + std::min((now_ - hard_posted_) * 3 / 2, quiet_max);
+  arm_election();
+}
+
+// The vote cannot reach its candidate, so waiting for that election only delays the next.
+void Replica::stop_awaiting_candidate() {
+  candidate_lost_in_ = hard_.term;
+  if (now_ >= quiet_until_) return;
+  quiet_until_ = {};
   arm_election();
 }
 

@@ -156,6 +156,7 @@ void Replica::peer_lost(BootTime now, SiteId site) {
   Progress* peer = find(site);
   if (peer == nullptr) return;
   if (is_leader()) return peer->reconnected();
+  if (site == hard_.vote) stop_awaiting_candidate();
   if (site != leader_) return;
   leader_ = {};
   election_at_ = std::min(election_at_, now_ + random(Millis{0}, config_.leader_lost_delay_max));

@@ -199,6 +199,7 @@ class Replica {
   void arm_election();
   void hard_persisted();
   bool is_awaiting_election() const;
+  void stop_awaiting_candidate();
   void count_late_vote(SiteId from);
   void on(SiteId from, Term term, VoteRequest& request);
   void on(SiteId from, Term term, VoteAnswer& answer);
@@ -267,6 +268,7 @@ class Replica {
   SiteId leader_;
   BootTime leader_contact_;
   Term leader_heard_in_;
+  Term candidate_lost_in_;  ///< the link to the node that it voted for broke in this term
   BootTime election_at_;
   BootTime campaign_began_;
   bool own_vote_ = false;     ///< candidate: the vote for itself is synced

@@ -100,6 +100,21 @@ TEST(SlowDisks, AVoteThatIsSyncedAfterItsLeaderFailedDoesNotDelayTheNextElection
   }
 }
 
+TEST(SlowDisks, AVoteForACandidateThatHasFailedDoesNotDelayTheNextElection) {
+  for (const bool is_synced_first : {true, false}) {
+    Cluster c(3);
+    begin_slow_election(c);
+    c.crash(1);
+    c.run(10_s);
+    if (is_synced_first) c.release_disk(2);
+    c[2].peer_lost(c.now(), SiteId{1});
+    if (!is_synced_first) c.release_disk(2);
+    c.restart(3);
+    c.run(c[2].config().election_max * 3);
+    EXPECT_TRUE(c[2].is_leader() || c[3].is_leader()) << is_synced_first;
+  }
+}
+
 TEST(SlowDisks, ACandidateDoesNotTimeOutBeforeItsOwnVoteIsSynced) {
   Cluster c(3);
   c.hold_disk(1);
