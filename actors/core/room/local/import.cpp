@@ -41,6 +41,19 @@ bool is_other_patients(const State& state, const Exam& shared, const Exam& local
   return !is_final(local.state) || (!was_amended(shared) && !was_amended(local));
 }
 
+/// A copy whose original has closed unread becomes a new exam, which takes over the order's number.
+/// If a restored local room returns the copy again, that exam is its original. A new order of the
+/// hospital under that number is not: the copy could cancel it or change its side.
+ExamId shared_original(const Context& ctx, const Exam& local, const OrderRecord* known) {
+  if (!local.local.shared || !levels::joins_restored_copy(ctx.level())) return local.local.shared;
+  const ImportRecord* earlier = ctx.state.imports().find(local.id);
+  if (!earlier || !known || earlier->exam != known->exam) return local.local.shared;
+  // A restored room gives its ids again, so the earlier import can be of another order.
+  const bool is_same_order =
+      earlier->order == local.local.shared_order || earlier->order == order_version(local.request);
+  return is_same_order ? known->exam : local.local.shared;
+}
+
 /// The shared exam, open or closed, that has the same order; 0: none.
 ExamId same_exam(const Context& ctx, const Arrival& arrival, const OrderRecord& order) {
   const Exam& local = arrival.exam;
@@ -48,7 +61,7 @@ ExamId same_exam(const Context& ctx, const Arrival& arrival, const OrderRecord& 
   if (local.parent) return {};
   const OrderRecord* known = ctx.state.order_of(order_hash(local.request.key));
   // After `vigie recover` the shared room may no longer know the original of a copy.
-  const ExamId original = local.local.shared;
+  const ExamId original = shared_original(ctx, local, known);
   if (original && (known || ctx.state.orders().find(original))) return original;
   if (!known || !order.exam || is_new_order(ctx, *known, order, local)) return {};
   const Exam* shared = ctx.state.exams().find(known->exam);

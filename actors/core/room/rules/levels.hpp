@@ -341,5 +341,7 @@ constexpr bool keeps_revocations(Level level) { return level >= Level{12}; }
 constexpr bool returns_with_reader(Level level) { return level >= Level{12}; }
 /// A text counts as already stored only if a stored one has its id and its words (T41).
 constexpr bool compares_words(Level level) { return level >= Level{12}; }
+/// A copy that a restored local room returns again joins the exam that it became before (T41).
+constexpr bool joins_restored_copy(Level level) { return level >= Level{12}; }
 
 }  // namespace vigie::room::levels

@@ -396,6 +396,52 @@ TEST_F(Import, APreliminaryReportThatBecomesLateMustBePhonedWhateverIsDelivered)
   EXPECT_FALSE(has_task(shared.exam(exam), TaskKind::phone_preliminary));
 }
 
+/// The shared room has cancelled and closed an exam whose copy is still open in the local room.
+struct ClosedOriginal : Import {
+  void SetUp() override {
+    original = shared.protocolled("A1");
+    open();
+    here = copy(original);
+    const auto id = static_cast<std::uint64_t>(shared.at.value) + 1;
+    restored =
+        std::make_unique<Night>(local_founding(shared.room.state(), marseille, id), shared.at);
+    record = record_for_local(shared.room.state(), original);
+    ASSERT_EQ(shared.requester().cancel(original).code, Errc::ok);
+    shared.node(marseille, DeliveryResult{original, {}, 0, DeliveryOutcome::acked, "AA"});
+    shared.wait(24_h);
+    ASSERT_FALSE(shared.has_exam(original));
+  }
+  ExamId original, here;
+  std::string record;
+  std::unique_ptr<Night> restored;  ///< it is empty, and gives the same ids
+};
+
+TEST_F(ClosedOriginal, ACopyThatARestoredRoomReturnsAgainMakesNoSecondExam) {
+  EXPECT_TRUE(has_conflict(hand_over(here)));
+  std::swap(room, restored);
+  ASSERT_EQ(local().regulator().say(ReadHere{original, "stroke", record}).exam, here);
+  hand_over(here);
+  EXPECT_EQ(shared.room.state().exams().size(), 1U);
+}
+
+TEST_F(ClosedOriginal, ItsCopyDoesNotJoinANewOrderWithTheSameNumber) {
+  const Answer order =
+      shared.submit(marseille, with_side(shared.request("A1"), Side::right), "new");
+  ASSERT_FALSE(order.duplicate);
+  const ExamId exam = hand_over(here);
+  EXPECT_NE(exam, order.exam);
+  EXPECT_TRUE(has_conflict(exam));
+}
+
+TEST_F(ClosedOriginal, ItsCopyDoesNotJoinANewOrderThatHadItsLocalId) {
+  std::swap(room, restored);
+  ASSERT_EQ(submit(with_side(shared.request("A1"), Side::right)), here);
+  hand_over(here);
+  std::swap(room, restored);
+  hand_over(here);
+  EXPECT_EQ(shared.room.state().exams().size(), 2U);
+}
+
 TEST_F(Import, TheReportOfAClosedExamIsParkedAndANodeReopensItForBothReaders) {
   const ExamId exam = shared.ready("A1");
   open();
