@@ -261,6 +261,9 @@ REASON(166, countersigned, "a reviewer has edited and signed this report",
 REASON(168, heading_needed,
        "you have read several regions: write each corrected text under its heading line in the report",
        "vous avez lu plusieurs régions : écrivez chaque texte rectifié sous sa ligne de titre du compte rendu")
+REASON(172, own_text_needed,
+       "this text has nothing for your own region: write your findings above any copied region",
+       "ce texte ne dit rien de votre région : écrivez votre lecture avant toute région recopiée")
 
 // What a search refuses of what people type.
 REASON(169, search_words, "type 1 to %1 words or numbers", "tapez de 1 à %1 mots ou numéros")

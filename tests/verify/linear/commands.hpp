@@ -137,6 +137,8 @@ struct Commands {
   Exam* named(const ExamRef& ref);
   /// The exam is this session's by this epoch; sets the reasons if it is not.
   void mine(const Exam& exam, Epoch epoch, States wanted);
+  /// T59: a text for a split exam may only copy other regions. The model does not compare words.
+  bool is_refused_as_copy(const Exam& exam);
   /// A regulator's: claimed by this session.
   void claimed(const Exam& exam);
   /// It took effect, as was answered, or as must be if nobody knows the answer. If nobody can know,

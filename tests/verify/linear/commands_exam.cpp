@@ -295,9 +295,16 @@ bool Commands::is_outdated(Exam& exam, std::uint32_t revision) {
   return true;
 }
 
+bool Commands::is_refused_as_copy(const Exam& exam) {
+  const Exam* parent = m.find(exam.parent);
+  const bool is_split = exam.is_split || (parent && parent->is_split);
+  may(is_split, {E::bad_value});
+  return is_split && seen && seen->code == E::bad_value;
+}
+
 void Commands::operator()(const Preliminary& c) {
   Exam* exam = named(c.exam);
-  if (!exam) return;
+  if (!exam || is_refused_as_copy(*exam)) return;
   mine(*exam, c.epoch, held);
   may(exam->reports.contains(c.report), {E::already_final, E::wrong_state});
   may(true, {E::limit_reached});
@@ -337,7 +344,7 @@ void Commands::finish(ExamId id, Exam& exam, ReportId report) {
 void Commands::operator()(const Sign& c) {
   may(m.maybe_erased_.contains(c.exam), {E::erased});
   Exam* exam = named(c.exam);
-  if (!exam) return;
+  if (!exam || (!c.countersigns && is_refused_as_copy(*exam))) return;
   const PersonId who = this->who();
   const auto before = exam->reports.find(c.report);
   if (before != exam->reports.end()) {  // one report, however often it is signed

@@ -24,6 +24,9 @@ bool store_region_text(const State& state, Exam& parent, const RegionText& regio
 Report whole_report(const State& state, const Exam& exam, Report basis);
 /// `whole` has every region of `part`, word for word.
 bool has_words(const Report& whole, const Report& part);
+/// The text for this open exam or region has words only under the headings of other regions. It
+/// would remove the notice that the report is incomplete, although its own region is not reported.
+bool lacks_own_text(const State& state, const Exam& reading, const std::string& text);
 /// The author has read several regions, and the correction does not say which one it replaces.
 bool needs_region_heading(const Exam& exam, PersonId author, std::string_view correction);
 /// The correction has a colleague's region as it was before they corrected it.

@@ -28,6 +28,7 @@ std::optional<Report> first_report_draft(const State& state, const Exam& exam) {
   // A text that was forwarded after an outage is stored as a late report.
   const Report* newest = nullptr;
   for (const Report* text : texts_to_review(exam)) {
+    if (text->kind == ReportKind::late && lacks_own_text(state, exam, text->text)) continue;
     const bool is_readers = text->author == (exam.reader ? exam.reader : exam.last_reader);
     if (text->kind == ReportKind::preliminary || is_readers) newest = text;
   }

@@ -254,6 +254,19 @@ bool has_words(const Report& whole, const Report& part) {
   return true;
 }
 
+bool lacks_own_text(const State& state, const Exam& reading, const std::string& text) {
+  const bool is_region = reading.purpose == Purpose::region;
+  const Exam* exam = is_region ? state.exams().find(reading.parent) : &reading;
+  if (!exam || !is_open(reading) || !is_split(state, *exam)) return false;
+  const ExamId own = is_region ? reading.id : ExamId{};
+  const std::string whole = without_incomplete_notice(text);
+  return std::ranges::all_of(region_blocks(whole), [&](const RegionBlock& block) {
+    return block.text.empty() || std::ranges::any_of(exam->regions, [&](const RegionText& one) {
+             return one.reading != own && title_of(*exam, one) == block.title();
+           });
+  });
+}
+
 bool needs_region_heading(const Exam& exam, PersonId author, std::string_view correction) {
   const auto is_theirs = [&](const RegionText& one) { return one.text.author == author; };
   return std::ranges::count_if(exam.regions, is_theirs) > 1 &&

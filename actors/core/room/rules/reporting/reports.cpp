@@ -54,6 +54,11 @@ Refusal check_text(const Attempt& ctx, const std::string& text) {
   return is_rtf ? refuse(Errc::bad_value, Why::rich_text) : Refusal{};
 }
 
+Refusal check_own_text(const Attempt& ctx, const Exam& exam, const std::string& text) {
+  if (!lacks_own_text(ctx.state, exam, text)) return {};
+  return refuse(Errc::bad_value, Why::own_text_needed);
+}
+
 }  // namespace
 
 Report make_report(const Context& ctx, ReportId id, const Epoch& epoch, const std::string& text) {
@@ -106,6 +111,7 @@ Refusal check(const Attempt& ctx, const Preliminary& command) {
     answer.epoch = exam.epoch;
     return answer;
   }
+  if (auto no = check_own_text(ctx, exam, command.text)) return no;
   return exam.reports.size() < limits::reports_per_exam ? Refusal{} : refuse(Errc::limit_reached);
 }
 
@@ -122,8 +128,12 @@ Refusal check(const Attempt& ctx, const Sign& command) {
   if (command.critical.size() > limits::name_bytes)
     return refuse(Errc::bad_value, Why::critical_size);
   const Exam* exam = ctx.state.exams().find(command.exam);
-  const Report* known = exam ? find_report(*exam, command.report) : nullptr;
-  if (!known) return exam ? check_repeated_signature(ctx, *exam, command) : Refusal{};
+  if (!exam) return {};
+  const Report* known = find_report(*exam, command.report);
+  if (!known) {
+    if (auto no = check_repeated_signature(ctx, *exam, command)) return no;
+    return check_own_text(ctx, *exam, command.text);
+  }
   Answer again = done_again(*exam);
   if (known->kind != ReportKind::late) return again;
   again.code = Errc::stale;
@@ -235,10 +245,12 @@ Refusal check(const Attempt& ctx, const SettleLate& command) {
   }
   if (late->settled) return done_again(*found);
   if (found->reader != ctx.by && ctx.role != Role::duty_head) return refuse(Errc::not_holder);
-  if (command.adopt && is_final(found->state)) return refuse(Errc::already_final);
-  if (command.adopt && levels::holds_outdated_text(ctx.level()) && may_be_outdated(*found, *late))
+  if (!command.adopt) return {};
+  if (is_final(found->state)) return refuse(Errc::already_final);
+  if (levels::holds_outdated_text(ctx.level()) && may_be_outdated(*found, *late))
     return refuse(Errc::stale, Why::changed_again);
-  return command.adopt && !is_in_hand(found->state) ? wrong_state(*found) : Refusal{};
+  if (!is_in_hand(found->state)) return wrong_state(*found);
+  return check_own_text(ctx, *found, late->text);
 }
 
 Answer on_settle_late(Context& ctx, const SettleLate& command) {

@@ -35,6 +35,49 @@ TEST_F(SplitReport, EachTextGoesOutAtOnceInAnyOrderAndTheLastMakesItFinal) {
   } while (std::ranges::next_permutation(order).found);
 }
 
+TEST_F(SplitReport, ACopyOfTheIncompleteReportIsNotTheTextOfAnotherRegion) {
+  Actor& luc = night.read(p_luc);
+  start(anne);
+  ask(anne, Purpose::region);
+  sign(lea, take(lea), "spleen");
+  ask(anne, Purpose::region, Region::limb);
+  take(luc);
+  const std::string copy = newest().text;
+  for (Actor* reader : {&anne, &luc}) {
+    const ExamId reading = reader->in_hand();
+    const Answer preliminary = reader->say(Preliminary{reading, {}, {++id}, copy});
+    EXPECT_EQ(preliminary.reason.why, Why::own_text_needed);
+    EXPECT_EQ(sign(*reader, reading, copy).reason.why, Why::own_text_needed);
+    night.node(lyon,
+               FileReport{night.exam(reading).reader, night.at, Sign{reading, {}, {++id}, copy}});
+    EXPECT_EQ(reader->settle(reading, id, true).reason.why, Why::own_text_needed);
+    EXPECT_TRUE(says("INCOMPLET"));
+    sign(*reader, reading, "normal\n" + copy);
+  }
+  EXPECT_TRUE(newest().kind == ReportKind::final_ && says("normal") && says("spleen"));
+}
+
+TEST_F(SplitReport, ACopyOfARegionThatHasChangedSinceIsNotTheMainText) {
+  start(anne);
+  ask(anne, Purpose::region);
+  const ExamId region = take(lea);
+  lea.say(Preliminary{region, {}, {++id}, "spleen?"});
+  const std::string copy = newest().text;
+  sign(lea, region, "normal spleen");
+  EXPECT_EQ(sign(anne, exam, copy).reason.why, Why::own_text_needed);
+}
+
+TEST_F(SplitReport, AForwardedCopyOfTheIncompleteReportIsNoDraftToCountersign) {
+  start(anne);
+  ask(anne, Purpose::region);
+  sign(lea, take(lea), "spleen");
+  const ExamId review = ask(anne, Purpose::supervision);
+  night.node(lyon, FileReport{p_anne, night.at, Sign{exam, {}, {++id}, newest().text}});
+  EXPECT_EQ(draft(review).text, "");
+  night.node(lyon, FileReport{p_anne, night.at, Sign{exam, {}, {++id}, "normal head"}});
+  EXPECT_NE(draft(review).text.find("normal head"), std::string::npos);
+}
+
 TEST_F(SplitReport, AProgramThatSignsAfterTheRegionCorrectsItsOwnText) {
   exam = night.being_read("1", anne);
   ask(anne, Purpose::region);
