@@ -28,7 +28,7 @@ void Replica::hard_persisted() {
   arm_election();
 }
 
-// The vote cannot reach its candidate, so waiting for that election only delays the next.
+// The candidate has probably failed, so waiting for its election would only delay the next.
 void Replica::stop_awaiting_candidate() {
   candidate_lost_in_ = hard_.term;
   if (now_ >= quiet_until_) return;

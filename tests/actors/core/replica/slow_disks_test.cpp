@@ -115,6 +115,16 @@ TEST(SlowDisks, AVoteForACandidateThatHasFailedDoesNotDelayTheNextElection) {
   }
 }
 
+TEST(SlowDisks, TheLossOfAnotherPeerLeavesTheCandidateItsTime) {
+  Cluster c(3);
+  begin_slow_election(c);
+  c.crash(1);
+  c.run(10_s);
+  c.release_disk(2);
+  c[2].peer_lost(c.now(), SiteId{3});
+  EXPECT_GT(c[2].next_deadline(), c.now() + 10_s);
+}
+
 TEST(SlowDisks, ACandidateDoesNotTimeOutBeforeItsOwnVoteIsSynced) {
   Cluster c(3);
   c.hold_disk(1);
