@@ -144,7 +144,7 @@ void try_reports(Trial& t) {
   Report signature;
   signature.kind = ReportKind::final_;
   signature.epoch = t.exam.epoch;
-  // Any signature is stored. It is offered unless it would only be a late report.
+  // The room also stores a late signature, so the check alone would offer one to any reader.
   const Admission admission = room::admission_of(t.ctx, t.exam, signature);
   if (admission == Admission::sent || (admission == Admission::waits && is_in_hand(t.exam.state)))
     t.add(sign, Sign{t.id, t.exam.epoch, {unused_id}, typed});

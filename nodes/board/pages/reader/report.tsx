@@ -31,7 +31,7 @@ import {LeftoversDialog} from './leftovers';
 import {normalReportFor, regionParts, type NormalReport} from './normal_reports';
 import type {PhraseStore} from './phrases';
 import {ReportField} from './report_field';
-import {isBlank, normalText, skeleton, templatesIn, withoutEmptyParts} from './report_text';
+import {missingFindings, normalText, skeleton, templatesIn, withoutEmptyParts} from './report_text';
 import {leftoversOf} from './stock_sentences';
 
 addTexts({
@@ -40,6 +40,10 @@ addTexts({
   sign: ['Relire et signer', 'Review and sign'],
   preliminary: ['Relire, envoyer en préliminaire', 'Review and send as preliminary'],
   blank: ['Rien n’est écrit sous RÉSULTATS ni CONCLUSION.', 'RÉSULTATS and CONCLUSION are both empty.'],
+  only_copy: [
+    'Écrivez vos résultats avant le texte recopié des autres régions.',
+    'Write your findings above the copy of the other regions.',
+  ],
   ack_first: [
     'L’examen a été modifié : prenez-en connaissance avant de signer.',
     'The exam has changed: acknowledge that before signing.',
@@ -193,7 +197,7 @@ export function Editor(props: EditorProps) {
   const isNew = text !== reviewed && text !== earlier?.text;
   const leftovers = normal && isNew ? leftoversOf(text, normal, templates) : null;
 
-  const obstacle = needsAck(details) ? 'ack_first' : isBlank(text) ? 'blank' : '';
+  const obstacle = needsAck(details) ? 'ack_first' : missingFindings(text);
   const isReady =
     !obstacle && !countersigning.isOutdated && !!written?.trim() && !excessBytes(text, reportBytes);
   // Keys that are typed before the text under review arrives would start an answer.

@@ -75,6 +75,16 @@ export function isBlank(text: string) {
   return at >= 0 && /^RÉSULTATS :\s*(CONCLUSION :)?$/.test(withoutEmptyParts(text.slice(at)));
 }
 
+/**
+ * Why the text cannot be sent; empty if it has findings. A pasted copy of a split exam's other regions
+ * is none, and the room would take the skeleton above it for the reader's own text.
+ */
+export function missingFindings(text: string) {
+  if (isBlank(text)) return 'blank';
+  const [own] = text.split(/COMPTE RENDU INCOMPLET\. |(?:RÉGION .*|AUTRES RÉGIONS) - LECTURE : /);
+  return isBlank(own) ? 'only_copy' : '';
+}
+
 /** Where typing starts: at the end of the first line of the findings, or of a text without any. */
 export function firstBlank(text: string) {
   const heading = 'RÉSULTATS :\n';

@@ -145,6 +145,7 @@ Refusal check(const Attempt& ctx, const Sign& command) {
   if (is_early && changes && levels::holds_outdated_text(ctx.level())) {
     explain(again, changes->why, changes->about);
   } else if (is_early && levels::keeps_reports(ctx.level())) {
+    if (auto no = check_own_text(ctx, *exam, known->text)) return no;
     again.code = Errc::wrong_state;
     explain(again, Why::filed_late);
   }

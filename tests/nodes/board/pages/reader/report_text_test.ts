@@ -4,7 +4,9 @@ import test from 'node:test';
 import {normalReportFor, normalReports, type NormalReport} from 'pages/reader/normal_reports';
 import {
   fieldsOf,
+  firstBlank,
   isBlank,
+  missingFindings,
   normalEdit,
   normalText,
   phraseEdit,
@@ -133,6 +135,17 @@ test('only the empty parts of a template are left out of the signed text', () =>
   const text = '- Parenchyme : \n- Vaisseaux :\nthrombus\n- Os : \n\n- Lésions :\n';
   assert.equal(withoutEmptyParts(text), '- Vaisseaux :\nthrombus\n\n- Lésions :');
   assert.ok(!isBlank(start + '\nRÉSULTATS :\nFracture.'));
+});
+
+test('a copy of the other regions is no finding, unless the reader has written above it', () => {
+  const region = 'RÉGION THORAX - LECTURE : X (RPPS 1)\nRÉSULTATS :\nPneumothorax.';
+  const pasted = (text: string) => applied(start, {...at(firstBlank(start)), text});
+  for (const copy of [region, `COMPTE RENDU INCOMPLET. Lecture en cours : AUTRES RÉGIONS.\n\n${region}`]) {
+    assert.equal(missingFindings(pasted(copy)), 'only_copy');
+    assert.equal(missingFindings(pasted('Contusion.\n' + copy)), '');
+  }
+  assert.equal(missingFindings(start), 'blank');
+  assert.equal(missingFindings(region), '', 'a reviewer starts from the whole report');
 });
 
 test('a personal template replaces only what is untouched', () => {

@@ -67,6 +67,15 @@ TEST_F(SplitReport, ACopyOfARegionThatHasChangedSinceIsNotTheMainText) {
   EXPECT_EQ(sign(anne, exam, copy).reason.why, Why::own_text_needed);
 }
 
+TEST_F(SplitReport, AProgramThatRepeatsAForwardedCopyIsToldWhatItLacks) {
+  start(anne);
+  ask(anne, Purpose::region);
+  sign(lea, take(lea), "spleen");
+  const Sign copy{exam, night.exam(exam).epoch, {++id}, newest().text};
+  night.node(lyon, FileReport{p_anne, night.at, copy});
+  EXPECT_EQ(anne.say(copy).reason.why, Why::own_text_needed);
+}
+
 TEST_F(SplitReport, AForwardedCopyOfTheIncompleteReportIsNoDraftToCountersign) {
   start(anne);
   ask(anne, Purpose::region);
