@@ -114,6 +114,13 @@ void Serving::handle(Now now, ClientInput& in, ClientRequest& request) {
     refused.answer.request = request.request;
     outbox_.to_client(in.connection, std::move(refused));
   };
+  // A node that is catching up has an old level and directory, and another node may already have
+  // taken this request. The client must send it again, and not report it as refused.
+  const bool is_catching_up = !replica_.leader() || room_.applied() < replica_.commit_bound();
+  const bool is_behind_client = is_catching_up && room_.applied() < request.seen;
+  const auto refuse_by_state = [&](const Error& error) {
+    refuse_early(is_behind_client ? Error{Errc::no_leader, {}} : error);
+  };
   if (!good) return refuse_early(good.error());
   const Key* key = *good;
   Error refused;
@@ -135,29 +142,29 @@ void Serving::handle(Now now, ClientInput& in, ClientRequest& request) {
   }
   const auto* sits = std::get_if<Attach>(&request.command);
   if (sits && sits->site && !directory().site(sits->site)) {
-    return refuse_early(error_of(Errc::bad_value, Why::centre_unknown));
+    return refuse_by_state(error_of(Errc::bad_value, Why::centre_unknown));
   }
   // Nobody can be let in; what they signed is taken under the numbers of before.
   if (attach && node_.service.is_cut_off()) {
     return refuse_early({Errc::no_leader, {}});
   }
   if (const auto known = check_level(request.command, room_.level()); !known) {
-    return refuse_early(known.error());
+    return refuse_by_state(known.error());
   }
   if (auto* apply = std::get_if<ApplyDirectory>(&request.command)) {
     // apply() cannot refuse it: below level 9 it must do what older nodes do.
     if (const auto known = check_level(apply->directory, room_.level()); !known) {
-      return refuse_early(known.error());
+      return refuse_by_state(known.error());
     }
     const room::Session* session = room_.state().sessions().find(request.session);
     const bool may = session && session->key == key->id && session->role == Role::administrator;
     const auto done =
         may ? leadership_.expand(apply->directory, room_.state().utc()) : Result<void>{};
-    if (!done) return refuse_early(done.error());
+    if (!done) return refuse_by_state(done.error());
   }
   queries_.listed().complete(request.command);
   if (const auto allowed = check_privacy(*key, request); !allowed) {
-    return refuse_early(allowed.error());
+    return refuse_by_state(allowed.error());
   }
   Pending pending;
   Proposal proposal;

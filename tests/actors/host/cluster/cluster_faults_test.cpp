@@ -84,6 +84,23 @@ TEST(Cluster, TheLevelIsNotRaisedAboveWhatAllCanApply) {
   EXPECT_EQ(answers->front().code, Errc::level_too_low);
 }
 
+TEST(Cluster, ANodeThatIsBehindItsClientRefusesNothingForItsOldState) {
+  Cluster c;
+  c.require([&] { return c.host(marseille).room().level() == level_max; });
+  c.cut(marseille);
+  c.require([&] { return !c.host(marseille).replica().leader(); });
+  const LogIndex applied = c.host(marseille).room().applied();
+  Attach attach;
+  attach.site = nantes;
+  for (const LogIndex seen : {next(applied), applied}) {
+    const Connection connection = 100 + seen.value;
+    c.say(marseille, connection, p_anne, ClientRequest{{1}, {1}, {}, seen, attach});
+    c.require([&] { return !c.heard<ClientAnswer>(connection).empty(); });
+    EXPECT_EQ(c.heard<ClientAnswer>(connection)[0].second.answer.code,
+              seen > applied ? Errc::no_leader : Errc::bad_value);
+  }
+}
+
 TEST(Cluster, TheLevelIsRaisedOnceEveryMemberCanApplyIt) {
   Cluster c;
   const SiteId old = marseille;
