@@ -171,7 +171,8 @@ void EscalationCheck::follow(const room::State& state, const Exam& exam) {
   Track& track = tracks_[exam.id];
   const Progress progress{unfinished_step(state, exam), exam.protocol_version,
                           last_result_time(exam),
-                          is_in_hand(stage_of(exam)) ? exam.reader : PersonId{}};
+                          is_in_hand(stage_of(exam)) ? exam.reader : PersonId{},
+                          last_time_of(exam, EventKind::report_returned)};
   if (std::exchange(track.progress, progress) != progress)
     track.exam = started(progress.step, exam.urgency);
   if (progress.step.empty()) track.exam.reset();

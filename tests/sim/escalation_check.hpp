@@ -42,6 +42,7 @@ class EscalationCheck {
     std::uint16_t protocol_version = 0;
     FedTime result_at;  ///< of the newest one, written or phoned
     PersonId reader;    ///< who has accepted it; one entry can pass it from one reader to the next
+    FedTime returned_at;  ///< a submission has no event, and can end before the next poll
     bool operator==(const Progress&) const = default;
   };
   struct Clock {
