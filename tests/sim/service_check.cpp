@@ -172,9 +172,9 @@ void ServiceCheck::on_event(std::uint32_t, std::uint64_t) {
 
 /// A Tick changes nothing in the room, and is accepted at every level and on a full disk.
 void ServiceCheck::probe(SiteId site) {
-  // On a degraded line some commands commit and others time out. The two probes that fit into a
-  // bound one after the other cannot show that none commits.
-  const bool is_degraded = !expected_.in_service[site.value];
+  // On a degraded or saturated line some commands commit and others time out. The two probes that
+  // fit into a bound one after the other cannot show that none commits.
+  const bool is_degraded = !expected_.in_service[site.value] || sites_[site.value].has_timed_out;
   sites_[site.value].probe_at = is_degraded ? cluster_.world.now() + degraded_probe_every : never;
   cluster_.centre(site).propose_after_read(
       Tick{}, [this, site, period = period_since_](const Answer& answer) {
@@ -186,6 +186,7 @@ void ServiceCheck::answered(SiteId site, const Answer& answer) {
   const Time now = cluster_.world.now();
   SiteState& state = sites_[site.value];
   state.probe_at = now;
+  state.has_timed_out = answer.code == Errc::timeout;
   if (!answer.index) return;
   state.committed_at = now;
   state.probe_at = state.due_since = now + probe_every;

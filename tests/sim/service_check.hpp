@@ -65,7 +65,8 @@ class ServiceCheck final : public Target {
     Time claimed_since = 0;  ///< since when some centre has reported it as in service
     Time denied_since = 0;   ///< since when a centre that must be in service has denied that
     bool is_outage_counted = false;
-    std::size_t stored = 0;  ///< messages that wait for their replay
+    bool has_timed_out = false;  ///< the command that was answered last
+    std::size_t stored = 0;      ///< messages that wait for their replay
     Time replay_due_since = 0, hand_over_due_since = 0, reviewed_due_since = 0;  ///< 0: none is due
   };
   /// A centre that reports `site` as in service, and one that must be in service and does not.
