@@ -61,6 +61,9 @@ void Window::measure_base(BootTime now, Millis round_trip) {
   const Millis left = base_expires_at_ - now;
   const bool is_too_early = left <= first_base_valid && left > first_base_valid / 2;
   if (is_measuring_ || round_trip < base_) base_ = round_trip;
+  // A sample that spans an outage or a pause of this node is far too long. The pacing delay that
+  // was computed from it must end when it is replaced.
+  paced_until_ = std::min(paced_until_, now + target_ / 2 + base_);
   if (is_first_sample_) {
     base_expires_at_ = now + first_base_valid;
   } else if (is_measuring_ || (!is_too_early && round_trip <= base_ + target_ / 8)) {

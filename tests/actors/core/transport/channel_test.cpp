@@ -122,6 +122,27 @@ TEST(Channel, ATransferResumesWhereItStoppedAfterEachOutage) {
   EXPECT_LT(line.piece_bytes, entry.size() + static_cast<std::size_t>(outages) * 40 * kibibyte);
 }
 
+// The peer's first frame echoes a stamp from before the outage, which looks like a long round trip.
+TEST(Channel, TheLengthOfAnOutageDoesNotDelayWhatIsSentAfterIt) {
+  for (const Millis outage : {10_s, 5_min, 1_h, 24_h, 24_h * 60}) {
+    for (const Millis round_trip : {20_ms, 220_ms, 600_ms}) {
+      Millis longest;
+      for (Millis sent_after; sent_after < 1500_ms; sent_after = sent_after + 10_ms) {
+        Line line({250'000, round_trip});
+        line.run(3_s);
+        line.cut();
+        line.now = line.now + outage - 1_ms;
+        line.reconnect();
+        line.run(sent_after);
+        line.send(Lane::log, std::string(32 * kibibyte, 'x'));
+        longest = std::max(longest, line.run_until_received(Lane::log, 1, 10_s));
+      }
+      EXPECT_LT(longest.value, (round_trip * 5 + 500_ms).value)
+          << "outage " << outage.value << " ms, round trip " << round_trip.value << " ms";
+    }
+  }
+}
+
 TEST(Channel, AbandonsWhatDoesNotProgressAndProposalsFirst) {
   Line line({});
   line.send(Lane::log, patterned(mebibyte));

@@ -54,5 +54,17 @@ TEST(Window, ANewPathStartsWithAShortLivedRoundTripAgain) {
   EXPECT_TRUE(has_expired_base(window, 7001_ms));
 }
 
+TEST(Window, ARoundTripAcrossAPauseDelaysDataOnlyUntilTheNextSample) {
+  for (const Millis pause : {40_s, 2_min, 3_h}) {
+    Window window = measured_window();
+    const BootTime woken = first_sample_at + pause;
+    window.acknowledge(woken, 0, pause);  // two replies have waited in the socket
+    window.acknowledge(woken, 0, pause);
+    window.add(woken, 4096);
+    window.acknowledge(woken + 20_ms, window.sent(), 20_ms);
+    EXPECT_TRUE(window.admits(woken + 40_ms, 4096)) << pause.value;
+  }
+}
+
 }  // namespace
 }  // namespace vigie::transport
