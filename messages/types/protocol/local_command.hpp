@@ -18,7 +18,7 @@ struct FoundLocalRoom {
   Directory directory;     ///< of the shared copy, in any version
   Bits128 patient_secret = {};
   Millis utc_offset = {};
-  std::uint64_t last_sequence = 0;  ///< of the centre's local exams that the shared copy knows
+  std::uint64_t last_sequence = 0;  ///< the room's exam numbers start above it
   Level level = {};                 ///< of the shared copy; a local room has at least level 9
   bool operator==(const FoundLocalRoom&) const = default;
 };
