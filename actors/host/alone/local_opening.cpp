@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "actors/core/room/rules/local_numbers.hpp"
 #include "actors/core/room/rules/local_room.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
@@ -48,6 +49,15 @@ HostSettings local_settings(const Host& shared, const LocalJournal& journal, std
   return s;
 }
 
+FoundLocalRoom founding_of(const Host& shared, std::uint64_t room) {
+  const HostSettings& node = shared.settings();
+  FoundLocalRoom founding = room::local_founding(shared.room().state(), node.self, room);
+  const std::uint64_t random = node.run >> 1;  // its lowest bit is always set
+  founding.last_sequence = room::last_sequence_for(founding.last_sequence, room,
+                                                   shared.node().shell.clock.is_guess(), random);
+  return founding;
+}
+
 }  // namespace
 
 LocalOpening::LocalOpening(Host& shared, LocalRoomPorts& node, LocalJournal journal,
@@ -79,18 +89,16 @@ bool LocalOpening::pump(Now now) {
 }
 
 bool LocalOpening::follow_directory(Now now) {
-  const room::State& shared = shared_.room().state();
-  const bool is_newer = shared.directory().version > host_.room().directory().version;
+  const bool is_newer = shared_.room().directory().version > host_.room().directory().version;
   if (!is_newer || now.boot < found_at_) return false;
   is_proposing_ = true;
   found_at_ = now.boot + 10_s;
-  host_.on_local(now, room::local_founding(shared, host_.settings().self, record_.room),
-                 [this](const Answer& answer) {
-                   is_proposing_ = false;
-                   if (answer.code == Errc::ok) found_at_ = {};
-                   if (answer.code == Errc::ok || answer.code == Errc::stopping) return;
-                   telemetry::log_error("local_founding_failed", {{"code", answer.code}});
-                 });
+  host_.on_local(now, founding_of(shared_, record_.room), [this](const Answer& answer) {
+    is_proposing_ = false;
+    if (answer.code == Errc::ok) found_at_ = {};
+    if (answer.code == Errc::ok || answer.code == Errc::stopping) return;
+    telemetry::log_error("local_founding_failed", {{"code", answer.code}});
+  });
   return true;
 }
 

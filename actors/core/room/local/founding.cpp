@@ -2,26 +2,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/core/room/rules/local_numbers.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 
 namespace vigie::room {
 namespace {
-
-/// Exam numbers start at a floor that grows with the time of the opening, so that a centre that has
-/// lost its disk does not issue a number twice: eight numbers a second, from November 2023 on.
-std::uint64_t sequence_floor(std::uint64_t opened_utc_ms) {
-  constexpr std::uint64_t start_ms = 1'700'000'000'000, ms_per_number = 125;
-  return (opened_utc_ms < start_ms ? opened_utc_ms : opened_utc_ms - start_ms) / ms_per_number;
-}
-
-/// After an opening with a fast clock, the known sequence is above the floor, and two later
-/// openings would start at the same number. They skip an amount that grows like the floor, and
-/// wraps every 36 hours to keep the numbers short.
-std::uint64_t last_sequence_for(std::uint64_t known, std::uint64_t opened_utc_ms) {
-  constexpr std::uint64_t skipped_max = 1 << 20;
-  const std::uint64_t floor = sequence_floor(opened_utc_ms);
-  return known <= floor ? known : known + floor % skipped_max;
-}
 
 void let_regulate(Person& reader, UtcTime now) {
   const bool is_regulator = reader.roles.contains(Role::regulator);
@@ -76,7 +61,7 @@ FoundLocalRoom local_founding(const State& shared, SiteId site, std::uint64_t ro
           shared.directory(),
           shared.patient_secret(),
           shared.scalars().utc_offset,
-          known == counters.end() ? 0 : last_sequence_for(known->last, room),
+          known == counters.end() ? 0 : known->last,
           shared.scalars().level};
 }
 

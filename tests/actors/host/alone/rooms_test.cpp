@@ -1,7 +1,9 @@
 // Marseille is cut off, works alone and returns.
 #include <gtest/gtest.h>
 
+#include <functional>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "messages/types/exam_number.hpp"
 #include "messages/types/node/failpoint.hpp"
@@ -311,6 +313,50 @@ TEST(Rooms, AJournalThatCannotBeOpenedIsShownAndTriedAgain) {
   EXPECT_EQ(c.shared().local_room().unavailable, local_journal_unusable);
   c.node().local.is_unusable = false;
   c.require([&] { return exams_numbered(c.host(lyon), "A") == 1; }, 60_s);
+}
+
+/// Marseille opens four rooms during one cut, and loses each. `crash` runs while it is down.
+void expect_distinct_numbers(Island& c, const std::function<void()>& crash) {
+  c.work_alone();
+  std::set<ExamId> issued;
+  for (int opening = 0; opening < 4; ++opening) {
+    for (int order = 0; order < 30; ++order) {
+      const ExamId exam = c.take(one("A" + std::to_string(order))).exam;
+      ASSERT_TRUE(issued.insert(exam).second) << "opening " << opening;
+    }
+    c.kill(marseille);
+    c.node().local.disk.reset();
+    crash();
+    c.start(marseille);
+    ASSERT_TRUE(c.reaches(LocalState::open));
+  }
+}
+
+// With an implausible clock, each start counts from the same timestamp of the shared log.
+TEST(Rooms, ALostRoomsNumbersAreNotRepeatedAfterARebootWithAnyClock) {
+  for (const Millis error : {0_ms, 0_ms - 24_h * 3650, 0_ms - 1_h, 1_h, 24_h * 30}) {
+    SCOPED_TRACE(error.value);
+    Island c;
+    expect_distinct_numbers(c, [&] {
+      c.machine_boot += "+";
+      c.utc_error = error;
+    });
+  }
+}
+
+TEST(Rooms, ALostRoomsNumbersAreNotRepeatedAfterAnOpeningWithAFastClock) {
+  Island c;
+  c.cut(marseille);
+  c.machine_boot = "boot 2";
+  c.utc_error = 24_h * 3;
+  c.restart();
+  ASSERT_TRUE(c.reaches(LocalState::open));
+  c.take(one("EARLY"));
+  c.utc_error = {};
+  c.heal(marseille);
+  ASSERT_TRUE(c.reaches(LocalState::closed));
+  ASSERT_EQ(exams_numbered(c.host(lyon), "EARLY"), 1u);
+  expect_distinct_numbers(c, [] {});
 }
 
 TEST(Rooms, TwoHundredExamsAreImportedWithinTenSecondsOverTheCable) {

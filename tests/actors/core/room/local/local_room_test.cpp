@@ -1,6 +1,5 @@
 // The local room of a centre that works alone (T35 to T39).
 #include <algorithm>
-#include <set>
 #include "tests/actors/core/room/two_rooms.hpp"
 
 namespace vigie::room::test {
@@ -30,23 +29,6 @@ TEST_F(LocalRoom, NeverRepeatsANumberInALaterOpening) {
   const FoundLocalRoom clock_set_back = local_founding(shared.room.state(), marseille, 1);
   room = std::make_unique<Night>(clock_set_back, shared.at);
   EXPECT_GT(submit(local().request("A3")), second);
-}
-
-TEST_F(LocalRoom, NeverRepeatsTheNumbersOfALostRoomAfterAnOpeningWithAFastClock) {
-  const auto next_year = static_cast<std::uint64_t>((shared.at + 24_h * 365).value);
-  room =
-      std::make_unique<Night>(local_founding(shared.room.state(), marseille, next_year), shared.at);
-  const ExamId early = submit(local().request("A"));
-  hand_over(early);
-  std::set<ExamId> issued;
-  for (int opening = 0; opening < 20; ++opening) {
-    open();  // and lost, before the shared room hears of it
-    for (int order = 0; order < 10; ++order) {
-      const ExamId exam = submit(local().request("B" + std::to_string(order)));
-      EXPECT_GT(exam, early);
-      ASSERT_TRUE(issued.insert(exam).second) << "opening " << opening;
-    }
-  }
 }
 
 TEST_F(LocalRoom, CannotBeFoundedInTheSharedRoom) {
