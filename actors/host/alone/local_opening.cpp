@@ -49,12 +49,11 @@ HostSettings local_settings(const Host& shared, const LocalJournal& journal, std
   return s;
 }
 
-FoundLocalRoom founding_of(const Host& shared, std::uint64_t room) {
-  const HostSettings& node = shared.settings();
-  FoundLocalRoom founding = room::local_founding(shared.room().state(), node.self, room);
-  const std::uint64_t random = node.run >> 1;  // its lowest bit is always set
-  founding.last_sequence = room::last_sequence_for(founding.last_sequence, room,
-                                                   shared.node().shell.clock.is_guess(), random);
+/// A journal's instance id is drawn at random when the journal is created.
+FoundLocalRoom founding_of(const room::State& shared, const HostSettings& local) {
+  FoundLocalRoom founding = room::local_founding(shared, local.self, local.local_room);
+  founding.last_sequence =
+      room::last_sequence_for(founding.last_sequence, founding.room, local.instance.high);
   return founding;
 }
 
@@ -89,11 +88,12 @@ bool LocalOpening::pump(Now now) {
 }
 
 bool LocalOpening::follow_directory(Now now) {
-  const bool is_newer = shared_.room().directory().version > host_.room().directory().version;
+  const room::State& shared = shared_.room().state();
+  const bool is_newer = shared.directory().version > host_.room().directory().version;
   if (!is_newer || now.boot < found_at_) return false;
   is_proposing_ = true;
   found_at_ = now.boot + 10_s;
-  host_.on_local(now, founding_of(shared_, record_.room), [this](const Answer& answer) {
+  host_.on_local(now, founding_of(shared, host_.settings()), [this](const Answer& answer) {
     is_proposing_ = false;
     if (answer.code == Errc::ok) found_at_ = {};
     if (answer.code == Errc::ok || answer.code == Errc::stopping) return;

@@ -249,8 +249,9 @@ void Node::publish(AppliedBatchPtr batch) {
 Result<LocalJournal> LocalNode::open() {
   if (is_unusable) return Error{Errc::io_error, "the test says so"};
   if (!disk) disk = std::make_unique<storage::MemoryDisk>();
+  std::mt19937_64 random(static_cast<std::uint64_t>(cluster_.now().boot.value));
   auto journal =
-      storage::open_memory(*disk, storage::OpenMode::write, {"test", "local", {0, 1}, {}});
+      storage::open_memory(*disk, storage::OpenMode::write, {"test", "local", {random(), 1}, {}});
   if (!journal) return journal.error();
   journal_ = std::move(*journal);
   auto found = site::recover(*journal_);
