@@ -36,6 +36,14 @@ FedTime last_result_time(const Exam& exam) {
                    last_time_of(exam, report_revised)});
 }
 
+FedTime last_manual_resend_time(const Exam& exam) {
+  FedTime last;
+  for (const TimelineItem& item : exam.timeline) {
+    if (static_cast<EventKind>(item.event) == EventKind::resend_asked && item.by) last = item.at;
+  }
+  return last;
+}
+
 /// A feed has accepted it, or a person has opened it, phoned it or closed a task about it.
 bool has_reached_hospital(const Exam& exam, const Report& report) {
   using enum EventKind;
@@ -176,6 +184,11 @@ void EscalationCheck::follow(const room::State& state, const Exam& exam) {
   if (std::exchange(track.progress, progress) != progress)
     track.exam = started(progress.step, exam.urgency);
   if (progress.step.empty()) track.exam.reset();
+  if (progress.step.empty() && exam.state == ExamState::delivered)
+    track.received_result_at = progress.result_at;
+  // A resend must never postpone the call about a result that the hospital has not had.
+  const bool is_copy = progress.step == "signed" && track.received_result_at == progress.result_at;
+  if (track.exam && is_copy) track.exam->restart(last_manual_resend_time(exam));
   if (track.exam && track.exam->urgency != exam.urgency) {  // the new bound counts from the change
     track.exam = started(progress.step, exam.urgency);
   }

@@ -55,6 +55,7 @@ class EscalationCheck {
   struct Track {
     Progress progress;
     std::optional<Clock> exam, critical;
+    std::optional<FedTime> received_result_at;  ///< of the newest result that the hospital has had
   };
 
   void follow(const room::State& state, const Exam& exam);

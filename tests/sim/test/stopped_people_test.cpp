@@ -51,6 +51,10 @@ TEST(StoppedPeople, AResentReportEscalatesWhileItsExamAwaitsItsImport) {
   EXPECT_TRUE(run(liveness_options(132264264)).violations.empty());
 }
 
+TEST(StoppedPeople, AManualResendOfAReceivedReportRestartsItsWait) {
+  EXPECT_TRUE(run(liveness_options(135050057)).violations.empty());
+}
+
 TEST(StoppedPeople, ExamsEscalateFromEveryStepInBothRooms) {
   auto coverage = expect_live_seeds(liveness_seeds);
   for (const std::string step :

@@ -248,6 +248,18 @@ TEST_F(LedgerRows, AFeedThatIsNoRecipientGetsItsEndingWithItsOwnTimeoutAndResend
   EXPECT_TRUE(first_pending(night.exam(exam), unlisted_recipient));
 }
 
+TEST_F(LedgerRows, ResendsDoNotPostponeTheCallAboutAnUndeliveredP0) {
+  ASSERT_EQ(night.regulator().say(SetUrgency{{exam, {}}, Urgency::p0, "stroke"}).code, Errc::ok);
+  sign();
+  for (int resend = 0; resend < 2; ++resend) {
+    night.wait(4_min);
+    ASSERT_EQ(support().say(ResendReport{exam, {}, "repaired"}).code, Errc::ok);
+  }
+  EXPECT_FALSE(is_open_task(TaskKind::call_hospital));
+  night.wait(2_min);
+  EXPECT_TRUE(is_open_task(TaskKind::call_hospital));
+}
+
 TEST_F(LedgerRows, AMovedExamsProtocolIsSentAgainOnlyAfterTheReview) {
   take_protocols();
   answer();
