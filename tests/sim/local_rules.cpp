@@ -293,6 +293,8 @@ bool LocalRules::has_arrived(const room::State& shared, ReportId id, const Local
                            });
   const ExamId there = import && !is_in_first ? import->exam : report.exam;
   const Exam* exam = shared.exams().find(there);
+  // A text for a changed order is held. It is no report, so I11 does not look for it later.
+  if (exam && std::ranges::count(exam->held_texts, id, &Report::id) > 0) return true;
   const bool is_in_exam = exam && std::ranges::any_of(exam->reports, [&](const Report& one) {
                             return one.id == id && one.kind != ReportKind::preliminary;
                           });

@@ -125,6 +125,12 @@ TEST(Simulation, WhatIsStillUnderWayIsNoDisagreement) {
   expect_clean(options);
 }
 
+TEST(Simulation, ATextThatALocalRoomHoldsArrivesWithItsExam) {
+  Options options = options_of("chaos", 136040079);
+  options.faults_for = 10 * minute;
+  expect_clean(options);
+}
+
 // A centre that is cut off from the old ones follows the new one, and has not filed yet what it
 // kept.
 TEST(Simulation, WhatACentreStillKeepsIsNotLost) {
