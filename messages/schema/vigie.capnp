@@ -496,7 +496,7 @@ enum LocalState {
 struct LocalStatus {
   state @0 :LocalState;
   room @1 :UInt64;
-  # The id of this opening, for Hello. It is never reused.
+  # The id of this opening, for Hello.
   since @2 :Int64 $means(moment);
   # UTC, ms: when this state began.
   sharedAsOf @3 :Int64 $means(moment);
@@ -1634,7 +1634,7 @@ struct FoundLocalRoom {
   utcOffsetMs @3 :Int64;
   # As in the shared room.
   lastSequence @4 :UInt64;
-  # The highest sequence number of this centre's local exams that the shared room knows.
+  # The exam numbers of the room start above it.
   level @5 :UInt16;
   # That of the shared room. A local room has at least level 9.
 }

@@ -246,7 +246,7 @@ constexpr std::string_view name_of(LocalState state) {
 /// The local room of a centre.
 struct LocalStatus {
   LocalState state = LocalState::closed;
-  std::uint64_t room = 0;     ///< the id of this opening, never reused; 0: there is no room
+  std::uint64_t room = 0;     ///< the id of this opening; 0: there is no room
   UtcTime since = {};         ///< of this state
   UtcTime shared_as_of = {};  ///< the time of this node's copy of the shared room
   bool operator==(const LocalStatus&) const = default;
