@@ -20,6 +20,10 @@ set(VIGIE_HARDENING_FLAGS -fPIE -fstack-protector-strong -Wformat -Werror=format
 target_compile_options(vigie_flags INTERFACE ${VIGIE_HARDENING_FLAGS})
 add_link_options(-pie LINKER:-z,relro,-z,now,-z,noexecstack)
 
+# Cheaper calls into the allocator and libc. A sized delete saves tcmalloc a lookup, and is the default except in
+# Clang before 19. With -z now, all symbols are bound at start-up, so the PLT would only add a jump.
+target_compile_options(vigie_flags INTERFACE -fsized-deallocation -fno-plt)
+
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
   # GCC's -Wconversion leaves sign conversions out, and both compilers must accept the same code.
   target_compile_options(vigie_flags INTERFACE -Wno-sign-conversion)
