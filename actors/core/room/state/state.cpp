@@ -23,6 +23,21 @@ bool is_open_reader(const Session& s) {
   return s.live && s.role == Role::reader && s.mode == ReaderMode::free && !s.exam;
 }
 
+/// Sets the fields that depend on the session alone.
+routing::ReaderView with_session(routing::ReaderView view, const Session& s) {
+  view.person = s.person;
+  view.session = s.id;
+  view.site = s.site;
+  view.door = s.door;
+  view.free = is_open_reader(s);
+  view.only_vital = static_cast<bool>(s.suspended);
+  view.submitted = s.submitted;
+  view.idle_since = s.idle_since;
+  view.shift_start = s.shift_start;
+  view.units = s.units;
+  return view;
+}
+
 }  // namespace
 
 Millis oldest(const State::ByAge& by_age, Urgency urgency, FedTime now) {
@@ -338,12 +353,16 @@ void State::index_exam(const Exam& exam) {
 
 void State::index_session(SessionId id) {
   const Session* session = tables_.sessions.find(id);
-  std::optional<IndexedReader> now;
-  if (session && session->live && session->role == Role::reader) {
-    now = {indexed_view_of(*session), static_cast<bool>(session->exam)};
-  }
   const auto at = indexed_readers_.find(id);
   const bool known = at != indexed_readers_.end();
+  std::optional<IndexedReader> now;
+  if (session && session->live && session->role == Role::reader) {
+    // set_directory() empties this index, so the fields from the directory are still valid.
+    const bool can_reuse =
+        known && at->second.view.person == session->person && at->second.view.site == session->site;
+    now = {can_reuse ? with_session(at->second.view, *session) : indexed_view_of(*session),
+           static_cast<bool>(session->exam)};
+  }
   if (known ? now == at->second : !now) return;
   if (known) {
     const IndexedReader& was = at->second;
@@ -381,23 +400,13 @@ bool State::is_reachable(SiteId door) const {
 
 routing::ReaderView State::indexed_view_of(const Session& s) const {
   routing::ReaderView view;
-  view.person = s.person;
-  view.session = s.id;
-  view.site = s.site;
-  view.door = s.door;
   if (const Site* site = directory_.site(s.site)) view.areas = directory_.path_of(site->area);
   if (const Person* person = directory_.person(s.person)) {
     view.privileges = &person->privileges;
     view.skills = person->skills;
     view.institution = person->institution;
   }
-  view.free = is_open_reader(s);
-  view.only_vital = static_cast<bool>(s.suspended);
-  view.submitted = s.submitted;
-  view.idle_since = s.idle_since;
-  view.shift_start = s.shift_start;
-  view.units = s.units;
-  return view;
+  return with_session(view, s);
 }
 
 State::SiteNow State::now_of(SiteId site) const {

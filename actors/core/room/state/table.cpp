@@ -84,7 +84,14 @@ bool Table<Id, Record>::contains(const Id& id) const {
 
 template <class Id, class Record>
 Record& Table<Id, Record>::edit(const Id& id) {
-  if (Decoded* recent = find_recent(id); recent && recent->is_edited) return recent->record;
+  Decoded* const recent = find_recent(id);
+  if (recent && recent->is_edited) return recent->record;
+  // An unhashed record has no block to release, so its cell is needed only during a walk.
+  if (recent && recent->is_unhashed && !is_unreached(id)) {
+    recent->is_used = true;
+    mark_edited(*recent);
+    return recent->record;
+  }
   const auto at = cells_.find(id);
   VIGIE_ASSERT(at != cells_.end());
   Decoded& decoded = use(id, at->second);
