@@ -23,7 +23,7 @@ bool is_open_reader(const Session& s) {
   return s.live && s.role == Role::reader && s.mode == ReaderMode::free && !s.exam;
 }
 
-/// Sets the fields that depend on the session alone.
+/// `view` with the fields that depend on the session alone.
 routing::ReaderView with_session(routing::ReaderView view, const Session& s) {
   view.person = s.person;
   view.session = s.id;

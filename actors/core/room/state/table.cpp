@@ -86,7 +86,7 @@ template <class Id, class Record>
 Record& Table<Id, Record>::edit(const Id& id) {
   Decoded* const recent = find_recent(id);
   if (recent && recent->is_edited) return recent->record;
-  // An unhashed record has no block to release, so its cell is needed only during a walk.
+  // An unhashed record has no block. Its cell is needed only if a walk has yet to reach it.
   if (recent && recent->is_unhashed && !is_unreached(id)) {
     recent->is_used = true;
     mark_edited(*recent);

@@ -104,6 +104,22 @@ TEST(Table, ASharedBlockOutlastsTheEditAndRemovalOfItsRecord) {
   EXPECT_EQ(old.bytes(), canonical_bytes(exam(1, "old")));
 }
 
+TEST(Table, AWalkWritesTheOldValueOfARecordThatIsEditedInEveryEntry) {
+  const auto walked = [](const std::string& reason_during_walk) {
+    Exams table;
+    table.insert({1}, exam(1, "old"));
+    table.settle();
+    table.begin_walk();
+    table.edit({1}).reason = reason_during_walk;
+    table.settle();
+    std::string bytes;
+    EXPECT_TRUE(table.walk(bytes, 100'000));
+    EXPECT_EQ(table.digest(), table.recomputed_digest());
+    return bytes;
+  };
+  EXPECT_EQ(walked("new"), walked("old"));
+}
+
 TEST(Block, BytesAreTheSameAgain) {
   for (std::size_t size = 0; size < 200; ++size) {
     std::string bytes(size, '\0');
