@@ -1,6 +1,6 @@
 # Vigie's modules in dependency order (ARCHITECTURE.md). A module can include only the modules that it
 # declares, and these must be declared above it; ops/cmake/VigieModule.cmake enforces both rules.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(vigie VERSION 0.4.0 LANGUAGES C CXX ASM)
 
 option(BUILD_TESTING "Build the tests, the simulator, the checker and the benchmarks" ON)
@@ -8,11 +8,13 @@ option(CMAKE_UNITY_BUILD "Compile each module as one unit, which is several time
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
 set(VIGIE_SANITIZE "" CACHE STRING "Sanitizers to build with, as for -fsanitize=")
 set_property(GLOBAL PROPERTY GLOBAL_DEPENDS_NO_CYCLES ON)
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # Vigie has no C++ modules, and a scanned source cannot join a unity build
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_SOURCE_DIR}/ops/cmake")
+include(VigieToolchain)
 include(VigieFlags)
 include(VigieCompile)
 include(VigieModule)

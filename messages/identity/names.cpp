@@ -95,8 +95,7 @@ bool is_part_of(std::string_view some, std::string_view all) {
   for (const std::string_view word : words) initials += word.substr(0, 1);
   return some == initials ||
          std::ranges::all_of(pieces_of(some, ' ', name_words_max), [&](auto one) {
-           return std::ranges::count(words, one) > 0 ||
-                  (one.size() == 1 && initials.find(one) != one.npos);
+           return std::ranges::count(words, one) > 0 || (one.size() == 1 && initials.contains(one));
          });
 }
 
@@ -222,17 +221,18 @@ bool has_name(const Identity& who) {
 }
 
 bool is_unnamed(const Identity& who) {
-  std::string_view placeholders =
+  constexpr std::string_view all =
       " SANS DOE PATIENT HOMME INCONNU INCONNUE UNKNOWN ANONYME IDENTITE PROVISOIRE TRAUMA VICTIME "
       "FEMME URGENCE URGENCES X XX XXX NN ";
   // The first four are also real names. A guessed birth date is the first or last day of a year.
   const std::string day = who.birth_date.size() < 8 ? "0101" : who.birth_date.substr(4, 4);
-  if (day != "0101" && day != "1231") placeholders.remove_prefix(placeholders.find(" INCONNU"));
+  constexpr std::string_view never_real = all.substr(all.find(" INCONNU"));
+  const std::string_view placeholders = day == "0101" || day == "1231" ? all : never_real;
   const std::string names = folded(who.birth_name + ' ' + who.usual_name + ' ' + who.given);
   for (std::string_view rest = names; !rest.empty();) {
-    if (placeholders.find(' ' + std::string(take_piece(rest, ' ')) + ' ') != rest.npos) return true;
+    if (placeholders.contains(' ' + std::string(take_piece(rest, ' ')) + ' ')) return true;
   }
-  return names.find("SANS NOM") != names.npos || who.status.find("FICT") != names.npos;
+  return names.contains("SANS NOM") || who.status.contains("FICT");
 }
 
 // is_unnamed() is part of apply(), so further placeholders are listed here.
@@ -244,7 +244,7 @@ bool has_full_identity(const Identity& who) {
     return false;
   const std::string names =
       ' ' + folded(who.birth_name + ' ' + who.usual_name + ' ' + who.given) + ' ';
-  const auto is_used = [&](std::string_view word) { return names.find(word) != names.npos; };
+  const auto is_used = [&](std::string_view word) { return names.contains(word); };
   return !is_unnamed(who) && std::ranges::none_of(stand_ins, is_used);
 }
 
@@ -273,7 +273,7 @@ std::vector<std::string> other_given_names(std::string_view pid, std::string_vie
   std::vector<std::string> out;
   for (const std::string_view name : pieces_of(piece_of(pid, '|', 6), '~', names_max)) {
     for (const std::string_view one : {piece_of(name, '^', 2), piece_of(name, '^', 3)}) {
-      if (one.size() > 2 && one.find('\\') == one.npos && differ(one, given)) out.emplace_back(one);
+      if (one.size() > 2 && !one.contains('\\') && differ(one, given)) out.emplace_back(one);
     }
   }
   return out;

@@ -211,9 +211,7 @@ struct ProblemSearch {
   void add_report(const auto& row, bool is_result, const std::string& centre,
                   const std::string& why) {
     const bool is_urgent = is_result && row.urgency && *row.urgency <= Urgency::p1;
-    // In a template, GCC 12 crashes on a name that comes from `using enum`.
-    const auto kind = is_urgent ? ProblemKind::urgent_undelivered : ProblemKind::report_undelivered;
-    add_hospital(kind, row, centre, why);
+    add_hospital(is_urgent ? urgent_undelivered : report_undelivered, row, centre, why);
     if (is_urgent) found.back().urgency = *row.urgency;
   }
 

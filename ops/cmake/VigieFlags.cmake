@@ -1,7 +1,6 @@
 # Compiler flags for every line of Vigie, and the imported targets that Debian's packages lack.
 
 add_library(vigie_flags INTERFACE)
-target_compile_features(vigie_flags INTERFACE cxx_std_20)
 target_compile_options(vigie_flags INTERFACE
   -Wall -Wextra -Wconversion -Wshadow -Wnon-virtual-dtor -fno-omit-frame-pointer -pthread)
 if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
@@ -10,9 +9,8 @@ if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   target_compile_options(vigie_flags INTERFACE -Wno-subobject-linkage -Wno-shadow -Wshadow=local)
 endif()
 
-if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
-  target_compile_options(vigie_flags INTERFACE -Wno-restrict)  # false for "x" + std::string (GCC bug 105329)
-endif()
+# Debian's Abseil includes <ciso646>, for which the standard library prints a #warning.
+target_compile_options(vigie_flags INTERFACE -Wno-cpp)
 
 # Debian's hardening flags (dpkg-buildflags with hardening=+all), in every preset so that the tests run with them.
 # _FORTIFY_SOURCE works only in optimised code, so VigieCompile.cmake adds it together with -O.
@@ -20,9 +18,8 @@ set(VIGIE_HARDENING_FLAGS -fPIE -fstack-protector-strong -Wformat -Werror=format
 target_compile_options(vigie_flags INTERFACE ${VIGIE_HARDENING_FLAGS})
 add_link_options(-pie LINKER:-z,relro,-z,now,-z,noexecstack)
 
-# Cheaper calls into the allocator and libc. A sized delete saves tcmalloc a lookup, and is the default except in
-# Clang before 19. With -z now, all symbols are bound at start-up, so the PLT would only add a jump.
-target_compile_options(vigie_flags INTERFACE -fsized-deallocation -fno-plt)
+# With -z now, all symbols are bound at start-up, so the PLT would only add a jump to each call into a library.
+target_compile_options(vigie_flags INTERFACE -fno-plt)
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
   # GCC's -Wconversion leaves sign conversions out, and both compilers must accept the same code.

@@ -8,6 +8,7 @@ set(doc "${CMAKE_INSTALL_DATAROOTDIR}/doc/vigie")
 set(packaging "${CMAKE_SOURCE_DIR}/ops/packaging")
 
 install(TARGETS vigied vigie vigie-data vigie-board vigie-pacs vigie-pdf RUNTIME COMPONENT vigie)
+install(FILES "${VIGIE_CXX_RUNTIME}" DESTINATION lib/vigie RENAME libstdc++.so.6 COMPONENT vigie)
 install(FILES "${packaging}/vigied.service" "${packaging}/vigie-board.service" "${packaging}/vigie-pacs.service"
               "${packaging}/vigie-backup.service" "${packaging}/vigie-backup.timer"
         DESTINATION lib/systemd/system COMPONENT vigie)
@@ -101,7 +102,7 @@ _vigie_parts(vigie_nodes_client parts)
 list(TRANSFORM parts REPLACE "(.+)" "$<TARGET_OBJECTS:\\1>")
 add_library(vigie-client STATIC ${parts})
 set_target_properties(vigie-client PROPERTIES LINKER_LANGUAGE CXX)
-if(_vigie_precompiles AND NOT VIGIE_OPTIMISE)  # unoptimised modules lack the precompiled header's code
+if(_vigie_shares_code AND NOT VIGIE_OPTIMISE)  # unoptimised modules lack the precompiled header's code
   target_sources(vigie-client PRIVATE "${CMAKE_BINARY_DIR}/generated/vigie_precompiled_plain.o")
 endif()
 install(TARGETS vigie-client ARCHIVE COMPONENT vigie-dev)

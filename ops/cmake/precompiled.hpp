@@ -34,7 +34,8 @@
 #include "messages/types/protocol/wire.hpp"
 
 // The functions below are never called. They instantiate the largest templates, so that units
-// find the instances ready.
+// find the instances ready. GCC would instantiate them again in every unit.
+#ifdef __clang__
 namespace vigie::precompiled {
 
 template <typename Value>
@@ -111,3 +112,4 @@ inline std::string use_json_types(const std::string& text) {
 }
 
 }  // namespace vigie::precompiled
+#endif

@@ -43,7 +43,7 @@ def sdk(build: Path) -> Iterator[str]:
     yield from (f"header {folder}/{Path(file).name}" for folder, file in headers)
     source = "".join(f'#include "{file}"\n' for _, file in headers if file.endswith(".hpp"))
     dump = subprocess.check_output(
-        ["clang++", "-std=c++20", f"-I{ROOT}", "-fsyntax-only", "-Xclang", "-ast-dump=json",
+        ["clang++-22", "-std=c++20", f"-I{ROOT}", "-fsyntax-only", "-Xclang", "-ast-dump=json",
          "-Xclang", "-ast-dump-filter=vigie", "-xc++", "-"], input=source, encoding="utf-8")
     for node in json.loads("[" + dump.replace("\n}\n{", "},{") + "]"):  # an object for each match
         if node.get("name") == "vigie":

@@ -1,5 +1,6 @@
 #!/usr/bin/python3
 """What a first run prints: ops/setup with a mock of apt, and ops/check.d/built on a small project."""
+import os
 import re
 import subprocess
 import tempfile
@@ -7,7 +8,7 @@ import unittest
 from pathlib import Path
 
 OPS = Path(__file__).resolve().parents[2] / "ops"
-PROJECT = """cmake_minimum_required(VERSION 3.25)
+PROJECT = """cmake_minimum_required(VERSION 4.4)
 project(small NONE)
 foreach(step RANGE 50)
   add_custom_target(step${step} ALL COMMAND seq 10)
@@ -21,28 +22,30 @@ class FirstRun(unittest.TestCase):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
 
     def output(self, *command):
-        environment = {"PATH": f"{self.folder}:/usr/bin", "TMPDIR": self.folder, "VIGIE_BUILD": self.folder}
+        environment = {"PATH": f"{self.folder}:{os.environ['PATH']}", "TMPDIR": self.folder,
+                       "VIGIE_BUILD": self.folder}
         done = subprocess.run(command, env=environment, cwd=self.folder, text=True, check=False,
                               stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         return done.returncode, done.stdout
 
-    def install(self, system, version, apt="seq 2000"):
-        """On a system that has only clang."""
+    def install(self, system, version, apt="seq 2000", group="--run", tools=None):
+        """On a system whose only package is clang-22. `tools` maps a program to the script that mocks it."""
         (self.folder / "os-release").write_text(f"ID={system}\nVERSION_ID={version}\nPRETTY_NAME={system}\n")
-        mocks = {"apt-get": f'echo "$*" >>calls; {apt}', "dpkg-query": "echo ' clang=installed'", "sleep": ""}
+        mocks = {"apt-get": f'echo "$*" >>calls; {apt}', "dpkg-query": "echo ' clang-22=installed'",
+                 "sleep": "", **(tools or {})}
         for name, script in mocks.items():
             (self.folder / name).write_text(f"#!/bin/sh\n{script}\n")
             (self.folder / name).chmod(0o755)
         private = ("unshare", "-rm", "sh", "-c", 'mount --bind os-release /etc/os-release && exec "$@"', "-")
         if self.output(*private, "true")[0]:
             self.skipTest("no user namespaces")
-        return self.output(*private, OPS / "setup", "--run")
+        return self.output(*private, OPS / "setup", group)
 
     def test_both_releases_install_what_is_missing_in_three_lines(self):
         for version in (12, 13):
             code, output = self.install("debian", version)
             self.assertEqual((code, output.count("\n")), (0, 3), output)
-            self.assertIn(" install cmake ", (self.folder / "calls").read_text().splitlines()[-1])
+            self.assertIn(" install ninja-build ", (self.folder / "calls").read_text().splitlines()[-1])
 
     def test_a_failure_shows_the_end_of_the_log_and_keeps_the_rest(self):
         code, output = self.install("debian", 13, "seq 2000; echo 'E: disk full' >&2; exit 100")
@@ -59,8 +62,20 @@ class FirstRun(unittest.TestCase):
         for system, version in (("ubuntu", "24.04"), ("debian", 11), ("arch", "")):
             code, output = self.install(system, version)
             self.assertEqual(code, 69)
-            self.assertRegex(output, f"(?s)this is {system}.*missing: cmake .*virtual machine")
+            self.assertRegex(output, f"(?s)this is {system}.*missing: ninja-build .*virtual machine")
             self.assertFalse((self.folder / "calls").exists())
+
+    def test_each_missing_or_old_tool_is_named_before_apt_runs(self):
+        tools = {"g++": "echo 12", "cmake": "echo cmake version 4.3.9", "node": "exit 127"}
+        code, output = self.install("debian", 12, group="--test", tools=tools)
+        self.assertEqual(code, 69)
+        self.assertRegex(output, r"GCC 16 .* 12\.\n.*CMake 4\.4 .* 4\.3\.9\.\n.*Node\.js 26 .* none\.")
+        self.assertFalse((self.folder / "calls").exists())
+
+    def test_later_tools_are_accepted_and_the_demonstration_needs_no_node(self):
+        tools = {"g++": "echo 17", "cmake": "echo cmake version 4.10.0", "node": "exit 127"}
+        code, output = self.install("debian", 12, tools=tools)
+        self.assertEqual(code, 0, output)
 
     def test_a_build_shows_only_progress_and_its_failure(self):
         (self.folder / "CMakeLists.txt").write_text(PROJECT)

@@ -20,9 +20,11 @@ def programs(*targets: str) -> str:
 
 
 def tree_of(commit: str) -> str:
-    """The commit's files, extracted once below build/commits. @raise CalledProcessError"""
+    """The commit's files, extracted once below build/commits. Also installs the compiler of older releases.
+    @raise CalledProcessError"""
     name = subprocess.check_output(["git", "rev-parse", "--verify", "--quiet", commit + "^{commit}"],
                                    cwd=ROOT, text=True).strip()
+    subprocess.run([ROOT / "ops/setup", "--released"], check=True)
     tree = os.path.join(ROOT, "build", "commits", name)
     if not os.path.exists(tree):
         os.makedirs(tree + ".part", exist_ok=True)

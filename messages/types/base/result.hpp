@@ -52,8 +52,8 @@ Error error_of(Errc code, Why why, std::vector<std::string> about = {});
 /// @param what The value, and what is allowed.
 inline Error bad_value(std::string what) { return {Errc::bad_value, std::move(what)}; }
 
-/// A value or an Error. Like std::expected, which g++ 12 lacks. It is a plain union because a
-/// std::variant for each T takes a twentieth of the build's time.
+/// A value or an Error. Like std::expected, which the SDK's C++20 clients lack. It is a plain
+/// union because a std::variant for each T takes a twentieth of the build's time.
 template <class T>
 class [[nodiscard]] Result {
  public:

@@ -16,7 +16,7 @@ constexpr std::size_t unknown_fields_max = 4096;
 constexpr std::size_t undescribed_body_bytes = 256 * 1024;
 
 /// An empty object if `object` lacks the key.
-const Json& member_of(const Json& object, const std::string& key) {
+const Json& member_of(const Json& object, std::string_view key) {
   static const Json none = Json::object();
   const auto at = object.find(key);
   return at == object.end() ? none : *at;

@@ -346,9 +346,10 @@ void add_key(CLI::App& app, Globals& globals, int& code) {
                   "the key's id, or the public key as for `confirm`; may be a centre's key");
   auto is_now = std::make_shared<bool>(false);
   out->add_flag("--now", *is_now, "revoke a centre's key even if its node still uses it");
-  auto* all = out->add_flag("--accounts",
-                            "revoke EVERY board account and invitation, and print the people to "
-                            "invite again with `vigie invite --list`")
+  auto* all = out->add_flag("--accounts")
+                  ->description(
+                      "revoke EVERY board account and invitation, and print the people to "
+                      "invite again with `vigie invite --list`")
                   ->excludes("KEY");
   out->callback([&, which, is_now, all] {
     if (!*all && which->empty()) throw CLI::RequiredError("KEY");

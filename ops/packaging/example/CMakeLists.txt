@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(centres CXX)
 find_package(Vigie REQUIRED)
 add_executable(centres main.cpp)

@@ -57,10 +57,11 @@ TEST_F(Loops, WhomAnActorWakesActsInTheSameRun) {
   Diary diary;
   Loop loop(system_);
   const caf::actor second = spawn(diary);
-  const caf::actor first =
-      system_.spawn<caf::lazy_init>([&second](caf::event_based_actor*) -> caf::behavior {
-        return {[&second](int number) { send(second, number + 10); }};
-      });
+  // CAF 0.17 dereferences a null pointer when it spawns a function without arguments.
+  const auto forward = [](caf::event_based_actor*, const caf::actor& next) -> caf::behavior {
+    return {[next](int number) { send(next, number + 10); }};
+  };
+  const caf::actor first = system_.spawn<caf::lazy_init>(forward, second);
   send(first, 1);
   EXPECT_FALSE(loop.run());
   ASSERT_EQ(diary.taken.size(), 1u);

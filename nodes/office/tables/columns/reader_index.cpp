@@ -109,7 +109,7 @@ Readers ReaderIndex::meant_by(const std::string& name) const {
   // "M." is Monsieur or an initial, so both count.
   if (plain.size() > 3 && plain[3] != ' ' &&
       is_listed(plain.substr(0, plain.find(' ')), "m|mr|mrs|ms|mlle|monsieur|madame") &&
-      plain.find(' ') != std::string::npos) {
+      plain.contains(' ')) {
     const std::string rest = name_key(plain.substr(plain.find(' ')));
     add(readers_at(by_words_, rest));
     add(readers_at(by_short_form_, rest));
@@ -141,7 +141,8 @@ std::vector<NamedReader> ReaderIndex::names_in(const sheets::Cell& cell) const {
   }
   const bool has_loose_hours = std::ranges::any_of(
       names, [](const NamedReader& one) { return one.name.empty() && !one.hours.empty(); });
-  return names.size() < 2 || has_loose_hours ? std::vector<NamedReader>{{cell.text}} : names;
+  if (names.size() < 2 || has_loose_hours) return {{cell.text}};
+  return names;
 }
 
 /// Each search reads all names, so only the first unknown names get one.
@@ -211,7 +212,7 @@ const Person* ReaderIndex::find(const TableRow& row) const {
                          "plusieurs lecteurs s'appellent « {} » ; écrivez le nom complet ou le "
                          "numéro RPPS, par exemple {} ou {}",
                          excerpt(name), name_with_rpps(*found[0]), name_with_rpps(*found[1])));
-  } else if (name.find('?') != std::string::npos || name.starts_with('(') ||
+  } else if (name.contains('?') || name.starts_with('(') ||
              is_listed(name, "CA|CP|CM|RC|RS|RG|AM|NA|NC|ND|JF|WE|RTT|ABS")) {
     row.warn(Column::name, bilingual("\"{}\" is read as a shift of {}; check it",
                                      "« {} » est lu comme une garde de {} ; vérifiez-la",

@@ -27,7 +27,7 @@ constexpr int member_count() {
   }
 }
 
-// with_members(count, record, f) calls f with all members. C++20 needs one overload for each count.
+// with_members(count, record, f) calls f with all members. C++23 needs one overload for each count.
 #define BIND(count, ...)                                                  \
   template <class T, class F>                                             \
   void with_members(std::integral_constant<int, count>, T& record, F f) { \

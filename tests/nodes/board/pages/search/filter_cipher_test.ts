@@ -1,10 +1,7 @@
 import assert from 'node:assert/strict';
-import {webcrypto} from 'node:crypto';
 import test from 'node:test';
 
 import {FilterCipher} from 'pages/search/filter_cipher';
-
-if (!globalThis.crypto) Object.assign(globalThis, {crypto: webcrypto}); // Node 18
 
 const [ownKey, otherKey] = ['01', '02'].map((byte) => byte.repeat(32));
 const patient = {text: 'Lefèvre Éléonore', birth_date: '03/04/1959'};
