@@ -21,7 +21,7 @@ std::string ascii_of(utf8proc_int32_t character) {
       {U"’‘ʼ´", "'"}, {U"«»“”", "\""}, {U"\u1680", " "}, {U"\x85\u2028\u2029", "\n"},
       {U"☐□", "[]"},  {U"☒☑", "[X]"},  {U"→", " PUIS "}};
   for (const auto& [characters, ascii] : spellings) {
-    if (characters.find(static_cast<char32_t>(character)) != characters.npos) {
+    if (characters.contains(static_cast<char32_t>(character))) {
       return std::string(ascii);
     }
   }

@@ -58,7 +58,7 @@ void append_escaped(std::string& out, std::string_view text, std::string_view al
   const bool keeps_high_bytes = is_utf8(text);
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
-    if ((is_plain(c) && also.find(c) == also.npos) || (byte >= 0x80 && keeps_high_bytes)) {
+    if ((is_plain(c) && !also.contains(c)) || (byte >= 0x80 && keeps_high_bytes)) {
       out += c;
     } else {
       out += '%' + support::to_hex({&c, 1});

@@ -35,7 +35,7 @@ std::string& own_folder() {
 const Page* read_page(const std::string& path) {
   static std::string text;
   static Page page;
-  const bool stays_in_folder = path.starts_with('/') && path.find("/.") == std::string::npos;
+  const bool stays_in_folder = path.starts_with('/') && !path.contains("/.");
   if (own_folder().empty() || !stays_in_folder) return nullptr;
   std::error_code ignored;
   if (!std::filesystem::is_regular_file(own_folder() + path, ignored)) return nullptr;

@@ -8,7 +8,7 @@ namespace vigie::client {
 bool may_be_archived(Errc code, std::string_view json) {
   if (code != Errc::ok) return code == Errc::unknown_exam || code == Errc::reason_required;
   const std::string closed = R"("state":")" + std::string(vigie::name_of(ExamState::closed)) + '"';
-  return json.find(closed) != std::string_view::npos;
+  return json.contains(closed);
 }
 
 Query archive_query(const Query& query) {

@@ -27,10 +27,9 @@ Result<void> has_space(const std::string& path) {
 Error open_error(const std::string& path, const rocksdb::Status& status) {
   Error error = to_error(status);
   // RocksDB has no code for these two.
-  const bool locked = error.what.find("While lock file") != std::string::npos ||
-                      error.what.find("lock hold by") != std::string::npos;
+  const bool locked = error.what.contains("While lock file") || error.what.contains("lock hold by");
   if (status.IsIOError() && locked) error.code = Errc::locked;
-  const bool missing = error.what.find("does not exist") != std::string::npos;
+  const bool missing = error.what.contains("does not exist");
   if (status.IsInvalidArgument() && missing) error.code = Errc::corrupt;
   error.what = path + ": " + error.what;
   return error;

@@ -52,7 +52,7 @@ std::vector<Exam> renumbered(const State& state, const ExamQuery& query) {
   for (const ExamId id : all.empty() ? state.renumbered() : all) {
     const Exam& exam = *state.exams().find(id);
     const bool matches = exam.request.key.legal_entity == query.ref.key.legal_entity &&
-                         exam.request.sealed.find(query.sealed_has) != std::string::npos;
+                         exam.request.sealed.contains(query.sealed_has);
     if (matches) found.push_back(reply_copy(state, exam));
   }
   return found;

@@ -83,7 +83,7 @@ bool states_reason(std::string_view reason) {
   if (typed.find_first_not_of(typed.front()) == std::string::npos) {
     return typed == "aaa";  // an abdominal aortic aneurysm
   }
-  return typed.size() < 3 || runs.find(typed) == std::string::npos;
+  return typed.size() < 3 || !runs.contains(typed);
 }
 
 bool states_reference(std::string_view reason) {

@@ -126,7 +126,7 @@ Entry entry_of(Exam&& summary, LogIndex archived_at) {
 std::vector<Term> terms_of(const Entry& entry) { return terms_in_fields(entry, term_fields); }
 
 std::vector<Term> terms_in_fields(const Entry& entry, std::string_view fields) {
-  const auto wants = [&](char field) { return fields.find(field) != std::string_view::npos; };
+  const auto wants = [&](char field) { return fields.contains(field); };
   const Exam& exam = entry.exam;
   const Patient& patient = entry.patient;
   std::vector<Term> terms;

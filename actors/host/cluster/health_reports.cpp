@@ -21,7 +21,7 @@ HealthReports::Findings HealthReports::own_findings() const {
   add_if(metrics_.audit.failing.last() > 0, "audit_failing", here);
   // A restart repairs no file. A new data directory does.
   const Memo* stored = room_.state().memos().find(views::health_key(settings_.self));
-  const bool was_damaged = stored && stored->text.find("archive_damaged ") != std::string::npos;
+  const bool was_damaged = stored && stored->text.contains("archive_damaged ");
   const bool is_unchecked = !shell_.has_scrubbed && settings_.boot.value > 1;
   add_if(disk.archive_file_damaged.last() > 0 || (was_damaged && is_unchecked), "archive_damaged",
          here);

@@ -91,7 +91,7 @@ class PatientListing {
       if (memo.key.kind == MemoKind::unlinked_studies) continue;  // it names no patient
       for (const std::string& payload : memo.payloads) {
         if (reply_.memos.size() == listed_memos_max) return;
-        if (payload.find(request_.number) != std::string::npos) add_memo(memo, payload);
+        if (payload.contains(request_.number)) add_memo(memo, payload);
       }
     }
   }
@@ -100,7 +100,7 @@ class PatientListing {
   void add_memo(const Memo& memo, const std::string& payload) {
     const std::string& number = request_.number;
     const replies::PatientIdentity who = listed_identity(payload);
-    const bool has_ins = payload.find("\npid=PID|||" + number + '^') != std::string::npos;
+    const bool has_ins = payload.contains("\npid=PID|||" + number + '^');
     if (!number.empty() && !has_ins && std::ranges::count(who.numbers, number) == 0) return;
     append_memo(memo, payload, who);
   }

@@ -84,10 +84,10 @@ bool is_clinical_information(const ContextItem& item) {
 /// Sets the system of a national code, and drops what systems append to one of the CCAM.
 void read_national_code(std::string_view scheme, clinical::Procedure& out) {
   const std::string name = capitals(scheme), code = capitals(out.code).substr(0, 7);
-  if (is_one_of(scheme, "LN 2.16.840.1.113883.6.1") || name.find("LOINC") != name.npos) {
+  if (is_one_of(scheme, "LN 2.16.840.1.113883.6.1") || name.contains("LOINC")) {
     if (!code.empty()) out.system = "LOINC";
   } else if (code.size() == 7 && code.find_first_of("0123456789") == 4 &&
-             (name.find("CCAM") != name.npos || (name.empty() && code[2] == 'Q') ||
+             (name.contains("CCAM") || (name.empty() && code[2] == 'Q') ||
               is_one_of(scheme, "1.2.250.1.213.2.5 1.2.250.1.215.300.1"))) {
     out.system = "CCAM";
     out.code = code;
@@ -110,9 +110,7 @@ clinical::Procedure stated_procedure(std::string_view stored) {
 /// "en 2019", "il y a 3 ans".
 bool names_past_time(const std::string& text) {
   const std::string words = clinical::normalised(text);
-  const auto mentions_any = [&](auto... parts) {
-    return ((words.find(parts) != words.npos) || ...);
-  };
+  const auto mentions_any = [&](auto... parts) { return (words.contains(parts) || ...); };
   return mentions_any(" EN 19", " EN 20") ||
          (mentions_any(" IL Y A ") && mentions_any(" AN ", " ANS ", " MOIS "));
 }
@@ -313,7 +311,7 @@ clinical::Facts facts_of(const Request& request) {
 std::string readable_text(const ContextItem& item, Language language) {
   const std::string text = sentence_of(item, language);
   if (!item.is(ItemStatus::named_by_field) || item.code != "other") return text;
-  const bool is_address = is_one_of(item.field, "PV1-11 PV1-43") && text.find("^^") != text.npos;
+  const bool is_address = is_one_of(item.field, "PV1-11 PV1-43") && text.contains("^^");
   if (is_address || is_one_of(item.field.substr(0, 3), "ZFD ZFV")) return {};
   // Only the sender knows what a field of a Z segment means, so only a time is reworded.
   const std::string time = item_time(valid_timestamp(item.text));

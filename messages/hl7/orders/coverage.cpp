@@ -183,8 +183,7 @@ std::string text_of_values(const FieldAt& at, const std::vector<FieldValue>& val
 
 /// In free text, and in a field of unknown type, separators may be part of the text: "TA 18^10".
 bool is_shown_verbatim(const FieldAt& at, const FieldValue& first) {
-  return field_label(at.segment->name, at.field).empty() ||
-         first.raw.find(' ') != std::string_view::npos;
+  return field_label(at.segment->name, at.field).empty() || first.raw.contains(' ');
 }
 
 FieldOutcome add_field(Coverage& coverage, const FieldAt& at, std::vector<FieldValue> values) {

@@ -105,7 +105,7 @@ bool is_imaging_dose(std::string_view text) {
   const std::string words = capitals(text);
   return std::ranges::any_of(
       std::initializer_list<const char*>{"MGY", "GY CM", "GYCM", "GY M2", "GYM2", "MSV"},
-      [&](const char* unit) { return words.find(unit) != words.npos; });
+      [&](const char* unit) { return words.contains(unit); });
 }
 
 ImagingFacts imaging_facts_of(const Group& group, Action action) {

@@ -133,8 +133,7 @@ struct Known {
     // A client may send the patient's key without the number.
     if (const PatientKey& own = about.request.patient_key; own && patient.who.ipp.empty())
       patient.who.ipp = own == wanted.order.request.patient_key ? wanted.patient.who.ipp : "?";
-    if (const std::string& ins = wanted.patient.ins;
-        !ins.empty() && sealed.former.find(ins) != ins.npos)
+    if (const std::string& ins = wanted.patient.ins; !ins.empty() && sealed.former.contains(ins))
       patient.ins = ins;  // it has been replaced since
     // Below level 9, what is said of it after its protocol stands in the sealed text alone.
     const std::string& first = about.request.procedure;

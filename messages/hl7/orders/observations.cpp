@@ -88,7 +88,7 @@ std::string observed_unit(const Group& group, const Segment* obx) {
 
 bool lacks_unit(std::string_view value) {
   const std::string words = capitals(truncate(value, 256));
-  const auto has = [&](std::string_view unit) { return words.find(unit) != std::string::npos; };
+  const auto has = [&](std::string_view unit) { return words.contains(unit); };
   return words.find_first_of("0123456789") != std::string::npos && !has("MOL") && !has("MG") &&
          !has("ML") && !has("UNITE NON");
 }

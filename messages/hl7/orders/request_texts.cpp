@@ -185,8 +185,7 @@ std::string_view hazard_of_diagnosis(const Coded& diagnosis) {
       {"Z88 Z910 T782 T886", "allergie"},
       {"Z290", "isolement"}};
   const std::string& scheme = diagnosis.scheme;
-  if (!scheme.empty() && scheme.find("10") == scheme.npos && !is_one_of(scheme, "CIM ICD"))
-    return {};
+  if (!scheme.empty() && !scheme.contains("10") && !is_one_of(scheme, "CIM ICD")) return {};
   std::string code = diagnosis.code;
   std::erase(code, '.');
   for (const auto& [codes, words] : rows) {

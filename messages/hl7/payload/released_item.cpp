@@ -105,7 +105,7 @@ void take_label(ContextItem& item) {
   item.label = label.substr(0, item.field.empty() ? end : end - item.field.size() - 3);
   item.text.erase(0, end + after_label.size());
   if (!item.field.empty()) item.set(ItemStatus::named_by_field);
-  if (label.find(under_name_mark) != label.npos) item.set(ItemStatus::under_other_name);
+  if (label.contains(under_name_mark)) item.set(ItemStatus::under_other_name);
 }
 
 }  // namespace

@@ -61,7 +61,7 @@ constexpr ClinicianField requester_fields[] = {{"by.rpps", &Clinician::rpps},
 
 /// A value on one line: '\' and line ends are escaped.
 std::string on_one_line(std::string_view text) {
-  const auto lacks = [text](char c) { return text.find(c) == std::string_view::npos; };
+  const auto lacks = [text](char c) { return !text.contains(c); };
   if (lacks('\\') && lacks('\n') && lacks('\r')) return std::string(text);
   std::string out;
   out.reserve(text.size());
@@ -78,7 +78,7 @@ std::string on_one_line(std::string_view text) {
 }
 
 std::string from_one_line(std::string_view line) {
-  if (line.find('\\') == std::string_view::npos) return std::string(line);
+  if (!line.contains('\\')) return std::string(line);
   std::string out;
   out.reserve(line.size());
   for (std::size_t i = 0; i < line.size(); ++i) {
@@ -402,7 +402,7 @@ Result<std::string> seal(Sealed sealed) {
     const std::string content = on_one_line(sealed.attachments[i].content);
     reserved -= notes[i].size() + 5;
     if (out.size() + content.size() + 1 + reserved <= limits::sealed_bytes &&
-        content.find('\t') == std::string::npos) {
+        !content.contains('\t')) {
       out += content;
     } else {
       cut = true;

@@ -28,7 +28,7 @@ std::vector<std::string> template_fields_in(std::string_view text) {
 
 }  // namespace
 
-bool is_rtf(std::string_view text) { return text.find("{\\rtf") != std::string_view::npos; }
+bool is_rtf(std::string_view text) { return text.contains("{\\rtf"); }
 
 Result<ReadBack> read_back(std::string_view sealed, Side side, std::string_view typed) {
   ReadBack out;

@@ -100,8 +100,7 @@ std::ptrdiff_t kept_words(const ComparedRegion& region, const std::vector<std::s
   for (const TypedSection& section : region.after) {
     if (section.is_addendum || !kept.empty()) kept += ' ' + section.text;
   }
-  return std::ranges::count_if(
-      words, [&](const std::string& word) { return kept.find(word) != kept.npos; });
+  return std::ranges::count_if(words, [&](const std::string& word) { return kept.contains(word); });
 }
 
 /// Puts an addendum where the correction has it, so that it does not count as moved.

@@ -36,10 +36,10 @@ std::string context_lines(const Sealed& sealed, std::string_view code) {
 }
 
 std::string viewer_link(std::string partial, std::string_view document_id) {
-  const bool has_parameter = partial.find("idCDA=") != std::string::npos;
+  const bool has_parameter = partial.contains("idCDA=");
   if (document_id.empty() || (has_parameter && !partial.ends_with("idCDA="))) return partial;
   if (!has_parameter && !partial.ends_with('&') && !partial.ends_with('?')) {
-    partial += partial.find('?') == std::string::npos ? '?' : '&';
+    partial += partial.contains('?') ? '&' : '?';
   }
   return partial.append(has_parameter ? "" : "idCDA=").append(document_id);
 }
@@ -49,7 +49,7 @@ std::string viewer_link(std::string partial, std::string_view document_id) {
 std::string procedure_field(const Sealed& sealed, const ReportContent& content) {
   if (!sealed.obr4.empty()) return sealed.obr4;
   const std::string_view text = procedure_text(content.procedure);
-  if (text.find('^') != std::string_view::npos) return '^' + escape(text, Separators{}) + "^L";
+  if (text.contains('^')) return '^' + escape(text, Separators{}) + "^L";
   std::string out;
   for (const std::string_view part : split(content.procedure, '^', 3)) {
     out += escape(part, Separators{}) + '^';
@@ -59,7 +59,7 @@ std::string procedure_field(const Sealed& sealed, const ReportContent& content) 
 }
 
 std::string without_side(const std::string& procedure) {
-  const bool is_coded = procedure.find('^') != std::string::npos;
+  const bool is_coded = procedure.contains('^');
   if (side_in_wording(is_coded ? procedure_text(procedure) : procedure) == Side::none)
     return procedure;
   constexpr std::string_view wording = "^Examen d'imagerie^";

@@ -28,7 +28,7 @@ bool is_same_author(const RegionAuthor& one, const RegionAuthor& other) {
 }  // namespace
 
 bool is_split_report(std::string_view text) {
-  return text.find(region_reader_label) != text.npos && region_blocks(text).size() > 1;
+  return text.contains(region_reader_label) && region_blocks(text).size() > 1;
 }
 
 std::vector<std::string_view> region_texts(std::string_view text) {

@@ -246,7 +246,7 @@ std::string standard(std::string_view raw, const Separators& from) {
       out.push_back(to.escape);
     } else if (c == from.subcomponent) {
       out.push_back(to.subcomponent);
-    } else if (own.find(c) != std::string_view::npos) {
+    } else if (own.contains(c)) {
       out += escape(std::string_view(&c, 1), to);
     } else {
       out.push_back(c);

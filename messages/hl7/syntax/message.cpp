@@ -73,7 +73,7 @@ bool begins_segment(std::string_view text, char field) {
   if (name.size() < 3 || !is_letter(name[0]) || !name_sign(name[1]) || !name_sign(name[2])) {
     return false;
   }
-  if (text.size() == 3 || line_ends.find(text[3]) != std::string_view::npos) {
+  if (text.size() == 3 || line_ends.contains(text[3])) {
     return std::find(std::begin(bare_segments), std::end(bare_segments), name) !=
            std::end(bare_segments);
   }
@@ -114,7 +114,7 @@ Refusal malformed(std::string segment, int occurrence, std::string text) {
 /// another message, and stays a segment.
 std::string with_continuations(std::string text, char field) {
   const std::string start = {'A', 'D', 'D', field};
-  if (text.find("ADD") == std::string::npos) {
+  if (!text.contains("ADD")) {
     return text;
   }
   std::string out;

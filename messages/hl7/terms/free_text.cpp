@@ -146,7 +146,7 @@ Coded coded_value(const Message& message, std::string_view raw) {
   const auto parts = split(raw, separator, components_max);
   Coded out = triplet(message, parts, 0);
   // A code of several words and no coding system: this is text that holds the separator.
-  if (out.code.find(' ') != std::string::npos && !out.text.empty() && out.scheme.empty()) {
+  if (out.code.contains(' ') && !out.text.empty() && out.scheme.empty()) {
     return {message.plain(raw.substr(0, raw.find_last_not_of(separator) + 1)), {}, {}};
   }
   Coded other = triplet(message, parts, 3);
@@ -183,15 +183,14 @@ std::string_view procedure_text(std::string_view procedure) {
 }
 
 std::string free_text_procedure(const std::string& typed) {
-  return typed.find('^') == std::string::npos ? typed : '^' + typed + "^L";
+  return typed.contains('^') ? '^' + typed + "^L" : typed;
 }
 
 bool is_coded_procedure(std::string_view typed) {
   const auto part = [&](int number) { return std::string(piece(typed, '^', number)); };
   const Coded value{part(1), part(2), part(3)};
   if (is_side_in_scheme(value) || is_split_at_side(value)) return false;
-  return value.scheme.empty() ? value.code.find(' ') == std::string::npos
-                              : is_scheme(value.scheme, true);
+  return value.scheme.empty() ? !value.code.contains(' ') : is_scheme(value.scheme, true);
 }
 
 std::string shortened(std::string_view text, std::size_t bytes_max) {

@@ -43,7 +43,7 @@ enum class Idiom : std::uint8_t {
 
 /// `list` holds words in capitals, each between two spaces.
 bool lists_word(std::string_view list, std::string_view word) {
-  return !word.empty() && list.find(' ' + std::string(word) + ' ') != std::string_view::npos;
+  return !word.empty() && list.contains(' ' + std::string(word) + ' ');
 }
 
 /// `word`, in capitals, is a part of the body that has a left and a right.
@@ -317,7 +317,7 @@ Side side_alone(std::string_view text) {
   std::string word = capitals(truncate(text, examined_bytes_max));
   std::erase(word, ' ');
   for (const auto& [side, spellings] : side_spellings) {
-    if (is_one_of(word, spellings) && text.find('?') == std::string_view::npos) {
+    if (is_one_of(word, spellings) && !text.contains('?')) {
       return side;
     }
   }

@@ -10,7 +10,7 @@ namespace {
 /// One address, as a network of its own. Some proxies append the port.
 std::optional<settings::Network> parse_address(std::string_view text) {
   constexpr std::string_view mapped = "::ffff:";
-  if (text.find('/') != std::string_view::npos) return std::nullopt;
+  if (text.contains('/')) return std::nullopt;
   if (const auto endpoint = settings::parse_listen(text)) {
     return settings::parse_network(endpoint->host);
   }

@@ -152,8 +152,7 @@ Result<Json> verified_claims(std::string_view token, const Json& key_set) {
     return may_have_signed(key, string_member(header, "kid")) &&
            is_signed_by(key, token.substr(0, last), signature);
   };
-  const bool is_encoded =
-      signature.find('=') == std::string_view::npos && !from_base64url(signature).empty();
+  const bool is_encoded = !signature.contains('=') && !from_base64url(signature).empty();
   if (!is_encoded || keys == key_set.end() || std::none_of(keys->begin(), keys->end(), is_signer)) {
     return token_refusal("signature: not made by one of the provider's current keys");
   }
@@ -177,8 +176,7 @@ Result<void> check_claims(const Json& claims, const settings::OidcSettings& sett
 }
 
 bool is_pro_sante_connect(const settings::OidcSettings& settings) {
-  return settings.rpps_claim == "SubjectNameID" &&
-         settings.scope.find("scope_all") != std::string::npos;
+  return settings.rpps_claim == "SubjectNameID" && settings.scope.contains("scope_all");
 }
 
 /// Pro Santé Connect repeats the number as the user name. Elsewhere, users may choose that name.

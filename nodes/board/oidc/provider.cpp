@@ -49,7 +49,7 @@ std::string form_text(const Form& form) {
 }
 
 std::string with_query(const std::string& endpoint, const Form& query) {
-  return endpoint + (endpoint.find('?') == std::string::npos ? '?' : '&') + form_text(query);
+  return endpoint + (endpoint.contains('?') ? '&' : '?') + form_text(query);
 }
 
 Result<Json> fetch_document(const HttpsClient& client, const std::string& url) {

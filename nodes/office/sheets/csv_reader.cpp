@@ -31,8 +31,7 @@ std::optional<std::string> as_utf8(std::string_view bytes, const char* encoding)
 /// Excel's MS-DOS and Macintosh formats, and those of UTF-8 in a file that mixes two encodings.
 bool has_other_accents(std::string_view bytes) {
   return bytes.find_first_of("\x82\x87\x8e") != std::string_view::npos ||
-         bytes.find("\xc3\xa9") != std::string_view::npos ||
-         bytes.find("\xc3\xa8") != std::string_view::npos;
+         bytes.contains("\xc3\xa9") || bytes.contains("\xc3\xa8");
 }
 
 std::optional<std::string> decoded_text(std::string_view bytes) {
@@ -98,7 +97,7 @@ class CsvParser {
     ++self.column_;
     if (size == 0) return;
     std::string_view text(static_cast<const char*>(bytes), size);
-    if (self.is_tolerant_ && text.find('\n') != std::string_view::npos) self.builder_.fail({});
+    if (self.is_tolerant_ && text.contains('\n')) self.builder_.fail({});
     // ="0123" is how some programs keep a leading zero.
     if (size > 2 && text.starts_with("=\"") && text.ends_with('"')) text = text.substr(2, size - 3);
     self.builder_.add(self.row_, self.column_,
@@ -135,7 +134,7 @@ char separator_of(std::string_view text, const IsHeading& is_heading) {
     // One heading alone may be the first word of a title.
     auto& [headings, lines_with_it] = scores.emplace_back(1, 0);
     for (const std::string& line : lines) {
-      if (line.find(separator) == std::string::npos) continue;
+      if (!line.contains(separator)) continue;
       ++lines_with_it;
       headings = std::max(headings, most_headings(line, separator, is_heading));
     }
@@ -147,7 +146,7 @@ char separator_of(std::string_view text, const IsHeading& is_heading) {
 
 Workbook read_csv(std::string_view bytes, const IsHeading& is_heading) {
   auto text = decoded_text(bytes);
-  if (!text || text->find('\0') != std::string::npos) {
+  if (!text || text->contains('\0')) {
     return unreadable(
         {"the file is neither a workbook nor text in UTF-8 or Windows-1252; save it as .xlsx or "
          "as \"CSV UTF-8\"",

@@ -69,7 +69,7 @@ void WorkbookBuilder::add(std::uint32_t row, std::uint32_t column, Cell cell, bo
     sheet.problem = Problem{std::move(*cause), row, column, "", "", sheet.name};
   }
   if (sheet.problem && column > sample_columns) return;
-  if (cell.text.find('\n') != std::string::npos) cell.raw = cell.text;
+  if (cell.text.contains('\n')) cell.raw = cell.text;
   cells.resize(column);
   cells.back() = std::move(cell);
 }

@@ -59,7 +59,7 @@ std::string connection_text(const OFCondition& condition, T_ASC_Parameters* para
   }
   std::string text = condition.text();
   text.erase(0, text.rfind('\n') + 1);  // the innermost cause
-  if (text.find("certificate verify failed") != std::string::npos) {
+  if (text.contains("certificate verify failed")) {
     return "the certificate is not trusted, has expired or names another host: check `ca_file` and "
            "`address`";
   }

@@ -30,7 +30,7 @@ bool put_text(DcmDataset& identifier, const DcmTagKey& key, std::string text) {
 
 std::string utf8_of(const std::string& bytes, DcmDataset& response, const char* delimiters) {
   constexpr char escape = '\x1b';  // switches between the sets of ISO 2022
-  if (is_utf8(bytes) && bytes.find(escape) == std::string::npos) return bytes;
+  if (is_utf8(bytes) && !bytes.contains(escape)) return bytes;
   std::string declared, text;
   response.findAndGetOFStringArray(DCM_SpecificCharacterSet, declared);
   // DCMTK 3.6.7 lacks Latin-9, and senders of "Latin-1" use the Windows code of the letter Œ.

@@ -19,8 +19,8 @@ Result<imaging::Page> page_in(const http::Reply& reply, SearchKind kind) {
     auto page = parse_page(kind, *reply.body);
     // DICOM PS3.18 prescribes the text. Its older editions capitalise "additional".
     if (page)
-      page->has_more = reply.warnings.find("additional results") != std::string::npos ||
-                       reply.warnings.find("Additional results") != std::string::npos;
+      page->has_more = reply.warnings.contains("additional results") ||
+                       reply.warnings.contains("Additional results");
     return page;
   }
   const auto error = [&](Errc code, const char* text) {

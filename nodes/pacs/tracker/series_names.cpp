@@ -38,7 +38,7 @@ constexpr std::string_view neutral_words =
 constexpr std::string_view prepositions = " POST AFTER APRES WITH AVEC WITHOUT SANS ";
 
 bool is_listed(std::string_view list, const std::string& word) {
-  return list.find(' ' + word + ' ') != std::string_view::npos;
+  return list.contains(' ' + word + ' ');
 }
 
 struct Description {
@@ -50,8 +50,8 @@ struct Description {
 /// @return How many words from `first` on form a name, which it records; 0: none.
 std::size_t read_name(const std::vector<std::string>& words, std::size_t first,
                       Description& found) {
-  const bool has_stem = std::ranges::any_of(
-      localizer_stems, [&](auto stem) { return words[first].find(stem) != std::string::npos; });
+  const bool has_stem =
+      std::ranges::any_of(localizer_stems, [&](auto stem) { return words[first].contains(stem); });
   if (has_stem) found.names_localizer = found.names_planning = true;
   std::size_t length = has_stem ? 1 : 0;
   std::string name;

@@ -165,7 +165,7 @@ std::uint32_t StudyContents::images_by_rows() const {
     const std::string name = hl7::capitals(row.description);
     const bool is_localizer =
         (row.image_type.empty() && row.instances <= untyped_localizer_max) ||
-        std::ranges::any_of(words, [&](auto word) { return name.find(word) != std::string::npos; });
+        std::ranges::any_of(words, [&](auto word) { return name.contains(word); });
     const bool is_counted = is_picture(row, instance, counts_captures_) &&
                             !has_type(instance, "LOCALIZER") &&
                             (!is_localizer || (row.modality != "CT" && row.modality != "MR"));

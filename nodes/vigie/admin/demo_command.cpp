@@ -285,7 +285,7 @@ Result<void> Demo::work() {
 Result<void> Demo::receive_report() {
   const auto arrived = processes_.wait_for("the report", [&] {
     report_ = hospital_.receive().value_or("");
-    return report_.find("\rORC|RE|") != std::string::npos;
+    return report_.contains("\rORC|RE|");
   });
   if (!arrived) return arrived;
   print_step("hospital", "receives the report as an ORU message, and acknowledges it:");

@@ -70,7 +70,7 @@ std::string plain_paste(const std::string& sent) {
     at = next;
   }
   // A few paragraphs, a blank line between each two, look the same: those stay as they are.
-  if (sent.find('\n') != std::string::npos || (longest < 4 && ends < 8)) return plain(sent);
+  if (sent.contains('\n') || (longest < 4 && ends < 8)) return plain(sent);
   std::string text;
   for (std::size_t i = 0; i < sent.size(); ++i) {
     text += sent[i];

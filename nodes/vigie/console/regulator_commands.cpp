@@ -370,7 +370,7 @@ void RegulatorConsole::accept_typed(std::string code, const replies::ExamDetail&
   accept.relevance = "pertinent";
   accept.checklist = take_checklist(code);
   accept.instructions = take_instructions(code);
-  if (code.find('=') != code.npos && !protocol_named(*place_.directory, code))
+  if (code.contains('=') && !protocol_named(*place_.directory, code))
     return emit_usage("allergie=, reins=, implant= et grossesse= prennent oui, non ou inconnu");
   accept.urgency = presentation::proposed_urgency(*claimed_);
   const auto blank = code.rfind(' ');

@@ -134,7 +134,7 @@ Shift Rest::shift() {
     const auto named_day = hours_in(when, "00:00-00:00", {}, zone);
     const bool is_that_day =
         !when.empty() && named_day && named_day->from <= s.from && s.from < named_day->until;
-    if (!is_that_day && start.find(when) == std::string::npos) continue;
+    if (!is_that_day && !start.contains(when)) continue;
     found.push_back(s);
     all +=
         (all.empty() ? "" : ", ") + place_.site(s.site) + ' ' + hours_text(s.from, s.until, zone);

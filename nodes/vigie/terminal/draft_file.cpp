@@ -104,7 +104,7 @@ void remove_old_drafts() {
     const std::string name = file->path().filename();
     if (name.ends_with(draft_ending)) {
       current_rows(file->path());
-    } else if (name.find(draft_ending) != std::string::npos && is_old_file(file->path())) {
+    } else if (name.contains(draft_ending) && is_old_file(file->path())) {
       std::filesystem::remove(file->path(), ignored);  // left by an interrupted write
     }
   }

@@ -129,7 +129,7 @@ void Terminal::ask(const std::string& prompt, bool is_text) {
 void Terminal::print(const std::string& text) {
   above_ += text + '\n';
   if (!is_lent_) return redraw();
-  if (text.find('\a') != std::string::npos) write_now("\a");
+  if (text.contains('\a')) write_now("\a");
 }
 
 void Terminal::lend() {

@@ -36,7 +36,7 @@ void stay_critical(const Draft& before, Draft& now) {
 /// Of two texts for one exam neither is lost.
 Draft joined(const Draft& before, Draft now) {
   if (is_blank(now.text)) return before;
-  const bool has_both = now.text.find(before.text) != std::string::npos;
+  const bool has_both = now.text.contains(before.text);
   if (!has_both) now.text = before.text + '\n' + now.text;
   if (!has_both && before.basis != now.basis) now.basis = 0;
   stay_critical(before, now);
@@ -45,7 +45,7 @@ Draft joined(const Draft& before, Draft now) {
 
 /// "signer le reprend (tardif LYS-7K2Q, si l'examen n'est plus en main)"
 std::string how_to_resume(const std::string& exam, const Draft& draft) {
-  const bool is_for_current_exam = draft.word.find(' ') == std::string::npos;
+  const bool is_for_current_exam = !draft.word.contains(' ');
   return draft.word + " le reprend" +
          (is_for_current_exam ? " (tardif " + exam + ", si l'examen n'est plus en main)" : "");
 }
@@ -337,8 +337,8 @@ void TextEntry::show() {
 void TextEntry::send() {
   stage_ = Stage::none;
   const auto stored_draft = stored_.find(errand_.exam);
-  const bool is_it = stored_draft != stored_.end() &&
-                     (is_resumed_ || text_.find(stored_draft->second.text) != std::string::npos);
+  const bool is_it =
+      stored_draft != stored_.end() && (is_resumed_ || text_.contains(stored_draft->second.text));
   if (is_it) stored_.erase(stored_draft);  // else it is another text, which stays
   const std::uint64_t number = ++last_sent_;
   sent_[number] = {errand_.exam, {errand_.what, text_, errand_.critical, errand_.word, basis_}};

@@ -24,7 +24,7 @@ People people_named(const Directory& directory, const std::string& typed) {
     const bool has_rpps = !p.rpps.empty() && (p.rpps == typed || name + '-' + p.rpps == wanted);
     if (std::to_string(p.id.value) == typed || has_rpps) return {{&p}, true};
     if (name == wanted) namesakes.found.push_back(&p);
-    if (name.find(wanted) != std::string::npos) people.found.push_back(&p);
+    if (name.contains(wanted)) people.found.push_back(&p);
   }
   return namesakes.found.empty() ? people : namesakes;
 }

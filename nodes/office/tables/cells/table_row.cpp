@@ -128,7 +128,7 @@ bool check_text(const TableRow& row, Column column, const std::string& text,
     return false;
   }
   for (const std::string_view garbled : {"\xef\xbf\xbd", "Ã©", "Ã¨", "Ã´", "Ã§"}) {
-    if (text.find(garbled) == std::string::npos) continue;
+    if (!text.contains(garbled)) continue;
     row.refuse(column, "the accents of \"{}\" are garbled: the file was opened in a wrong encoding",
                "les accents de « {} » sont abîmés : le fichier a été ouvert avec un mauvais "
                "encodage");

@@ -209,7 +209,7 @@ class WrittenPrivilege {
         for (const std::string& words : split(term, "/")) read_words(words);
         if (expires) is_modality_.push_back(false);
         // A slash alone separates terms, like a comma.
-        const bool is_list = term == item && term.find('/') != std::string::npos;
+        const bool is_list = term == item && term.contains('/');
         has_attached_ |= !is_list && is_mixed_from(first);
       }
     }

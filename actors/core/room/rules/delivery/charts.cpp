@@ -78,7 +78,7 @@ bool goes_to_ins_chart(const Request& request, const identity::Patient& now,
   if (now.ins.empty() || !now.who.ipp.empty()) return false;
   if (!request.patient_key) return now.ins != former_ins;
   // An order that only leaves out the patient number stays in its chart; an ADT message removes it.
-  if (request.sealed.find("\nid.by_record=") != std::string::npos) return true;
+  if (request.sealed.contains("\nid.by_record=")) return true;
   return is_move && now.ins != former_ins;
 }
 

@@ -26,13 +26,12 @@ std::string ascii_words(std::string_view text) {
 
 bool has_word_part(std::string_view text, std::initializer_list<std::string_view> parts) {
   const std::string words = ascii_words(text);
-  return std::ranges::any_of(parts,
-                             [&](auto part) { return words.find(part) != std::string::npos; });
+  return std::ranges::any_of(parts, [&](auto part) { return words.contains(part); });
 }
 
 bool says_plain_scan(std::string_view text) {
   for (const std::string_view sign : {"IV-", "iv-", "IV(-)", "INJ-", "inj-", "S/IV", "S/INJ"}) {
-    if (text.find(sign) != std::string_view::npos) return true;
+    if (text.contains(sign)) return true;
   }
   return has_word_part(text,
                        {" blanc ", " natif ", " native ", " spc ", " plain ", " unenhanced "});

@@ -55,7 +55,7 @@ std::vector<const Exam*> numbered_exams(const State& state, const Unmatched& rec
 /// Any match needs a common number or birth date. This test spares most pairs the parsing.
 bool may_match(std::string_view exam_payload, std::string_view sealed) {
   const auto has_text = [&](std::string_view text) {
-    return !text.empty() && exam_payload.find(text) != std::string_view::npos;
+    return !text.empty() && exam_payload.contains(text);
   };
   const std::string_view born = birth_date_part(sealed);
   return has_text(identity::without_leading_zeros(patient_number_in(sealed))) ||

@@ -53,9 +53,7 @@ Report joined_draft(const State& state, Exam copy, const std::vector<const Repor
                     Report basis) {
   for (const ReportKind kind : {ReportKind::correction, ReportKind::addendum}) {
     for (const Report* text : texts) {
-      const auto has_it = [&](const RegionText& one) {
-        return one.text.text.find(text->text) != std::string::npos;
-      };
+      const auto has_it = [&](const RegionText& one) { return one.text.text.contains(text->text); };
       const bool is_included = text->version && (kind == ReportKind::correction ||
                                                  std::ranges::any_of(copy.regions, has_it));
       if (text->kind == kind && !is_included) (void)with_regions(state, copy, *text);

@@ -49,8 +49,7 @@ bool follows_joined_report(const Context& ctx, const Exam& exam, const Sign& com
 
 Refusal check_text(const Attempt& ctx, const std::string& text) {
   if (text.size() > limits::report_bytes) return refuse(Errc::too_large);
-  const bool is_rtf =
-      levels::refuses_rich_text(ctx.level()) && text.find("{\\rtf") != std::string::npos;
+  const bool is_rtf = levels::refuses_rich_text(ctx.level()) && text.contains("{\\rtf");
   return is_rtf ? refuse(Errc::bad_value, Why::rich_text) : Refusal{};
 }
 

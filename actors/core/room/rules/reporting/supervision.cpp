@@ -37,7 +37,7 @@ bool has_reviewed(const State& state, const Exam& review, const Exam& parent,
   // A reviewer who has marked a critical finding does not approve a report that lacks it.
   if (!own->critical.empty() && levels::raises_every_mark(state.scalars().level)) {
     const auto is_marked = [&](const Report* shown) {
-      return shown->critical.find(own->critical) != std::string::npos;
+      return shown->critical.contains(own->critical);
     };
     const bool is_new_finding = std::ranges::none_of(texts_to_review(parent), is_marked);
     if (is_new_finding && !is_same(*own)) return false;
