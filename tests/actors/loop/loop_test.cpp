@@ -86,9 +86,10 @@ TEST_F(Loops, AnActorThatAlwaysHasMoreToDoLetsTheThreadGoBetweenItsTurns) {
 
 TEST_F(Loops, WithoutALoopTheSystemsWorkersDoTheWork) {
   std::promise<std::thread::id> where;
-  const caf::actor actor = system_.spawn([&where](caf::event_based_actor*) -> caf::behavior {
-    return {[&where](int) { where.set_value(std::this_thread::get_id()); }};
-  });
+  const auto report = [](caf::event_based_actor*, decltype(where)* out) -> caf::behavior {
+    return {[out](int) { out->set_value(std::this_thread::get_id()); }};
+  };
+  const caf::actor actor = system_.spawn(report, &where);
   ASSERT_EQ(Loop::of_this_thread(), nullptr);
   send(actor, 1);
   EXPECT_NE(where.get_future().get(), std::this_thread::get_id());
