@@ -17,7 +17,7 @@ if(NOT CMAKE_SCRIPT_MODE_FILE)
   return()
 endif()
 
-cmake_policy(VERSION 3.25)
+cmake_policy(VERSION 4.4)
 set(hash "")
 if(EXISTS "${TREE}/.git")  # otherwise git could report the commit of an enclosing repository
   execute_process(COMMAND git -C "${TREE}" rev-parse HEAD OUTPUT_VARIABLE hash ERROR_QUIET)

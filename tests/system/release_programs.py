@@ -20,15 +20,17 @@ def programs(*targets: str) -> str:
 
 
 def tree_of(commit: str) -> str:
-    """The commit's files, extracted once below build/commits. Also installs the compiler of older releases.
+    """The commit's files, extracted once below build/commits. Installs its compiler, or exits with 70.
     @raise CalledProcessError"""
     name = subprocess.check_output(["git", "rev-parse", "--verify", "--quiet", commit + "^{commit}"],
                                    cwd=ROOT, text=True).strip()
-    subprocess.run([ROOT / "ops/setup", "--released"], check=True)
     tree = os.path.join(ROOT, "build", "commits", name)
     if not os.path.exists(tree):
         os.makedirs(tree + ".part", exist_ok=True)
         subprocess.run(["bash", "-o", "pipefail", "-c", 'git archive "$0" | tar -xC "$1.part"', name, tree],
                        cwd=ROOT, check=True)
         os.rename(tree + ".part", tree)
+    needs_default_clang = '"clang++"' in Path(tree, "CMakePresets.json").read_text("utf-8")
+    if needs_default_clang and subprocess.run([ROOT / "ops/setup", "--released"], check=False).returncode:
+        sys.exit(70)
     return tree

@@ -33,8 +33,10 @@ class ReleasedExample(EndToEnd):
             "".join(f"find_package(Vigie {number} REQUIRED)\n" for number in numbers))
         # An unoptimised library contains the precompiled header's code, some of which cannot be linked.
         is_release = "VIGIE_OPTIMISE:BOOL=ON" in Path(bin_dir(), "../CMakeCache.txt").read_text("utf-8")
+        runtime = Path(bin_dir(), "../lib/vigie").resolve()
         self.succeed("cmake", "-GNinja", "-S", work / "example", "-B", work / "build",
                      f"-DCMAKE_PREFIX_PATH={work}/usr", f"-DCMAKE_PROJECT_INCLUDE={work}/versions.cmake",
+                     f"-DCMAKE_BUILD_RPATH={runtime}",
                      *(() if is_release else ("-DCMAKE_EXE_LINKER_FLAGS=-Wl,--gc-sections",)))
         self.succeed("cmake", "--build", work / "build")
 

@@ -193,6 +193,7 @@ class Documents(Guard):
     def test_without_the_renderer_the_report_arrives_as_text_and_the_failure_is_loud(self):
         programs, self.nodes.bin = self.nodes.bin, self.nodes.path("bin")
         os.mkdir(self.nodes.bin)
+        os.symlink(os.path.join(programs, "../lib"), self.nodes.path("lib"))  # the C++ runtime
         for program in ("vigied", "vigie-board"):
             shutil.copy(os.path.join(programs, program), self.nodes.bin)
         os.symlink(os.path.join(programs, "vigie"), self.nodes.program("vigie"))
