@@ -18,8 +18,9 @@ class LoginRecords {
       : context_(context),
         logins_(logins),
         requests_(requests),
-        tickets_(own_key),
-        saved_(context.settings().data / "logins", context.disk()) {}
+        saved_(context.settings().data / "logins", context.disk()) {
+    if (own_key) tickets_.emplace(*own_key);
+  }
 
   /// Nothing: the board has no key.
   std::optional<Tickets>& tickets() { return tickets_; }
