@@ -1,7 +1,9 @@
 # messages/schema: the Cap'n Proto schema compiled to C++, as a module like the others. Its generated
 # header is included as "messages/schema/vigie.capnp.h".
-target_compile_options(CapnProto::capnp INTERFACE
-  "$<$<COMPILE_LANGUAGE:CXX>:SHELL:-include \"${CMAKE_SOURCE_DIR}/ops/cmake/capnp_operators.hpp\">")
+if(CapnProto_VERSION VERSION_LESS 1)
+  target_compile_options(CapnProto::capnp INTERFACE
+    "$<$<COMPILE_LANGUAGE:CXX>:SHELL:-include \"${CMAKE_SOURCE_DIR}/ops/cmake/capnp_operators.hpp\">")
+endif()
 set(_schema_root "${CMAKE_BINARY_DIR}/stage/vigie_messages_schema")
 set(_schema_out "${_schema_root}/messages/schema")
 file(MAKE_DIRECTORY "${_schema_out}")

@@ -1,12 +1,10 @@
-// Cap'n Proto 0.9 (Debian 12) hides these operators from C++20, but its own headers still use them.
-// They compile only if this file comes first (VigieSchema.cmake).
+// Cap'n Proto 0.9 (Debian 12) hides these operators from C++20, but its own headers still name
+// them. Those headers compile only if this file comes first (VigieSchema.cmake). The operators are
+// not defined: write `text == "literal"`, because the reverse order does not link.
 #pragma once
 
-#include <capnp/common.h>
-
-#if CAPNP_VERSION_MAJOR == 0
 namespace kj {
-inline bool operator==(const char* a, const StringPtr& b) { return b.operator==(StringPtr(a)); }
-inline bool operator!=(const char* a, const StringPtr& b) { return !b.operator==(StringPtr(a)); }
+class StringPtr;
+bool operator==(const char*, const StringPtr&);
+bool operator!=(const char*, const StringPtr&);
 }  // namespace kj
-#endif
