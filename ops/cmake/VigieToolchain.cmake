@@ -28,6 +28,11 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
   add_link_options(--gcc-install-dir=${gcc_folder})
 endif()
 
+# A GCC that was built for an old glibc, such as conda-forge's, times a condition variable by the wall clock.
+# A step back of that clock would then stall the audit trail's syncs and a Reader's timeouts. Debian's glibc has
+# the monotonic call. The test e2e/audit_growth fails without this.
+add_compile_definitions(_GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT=1)
+
 # Programs look for the library in lib/vigie beside their own folder, both when installed and in the build folder.
 _vigie_ask_gcc(-print-file-name=libstdc++.so.6 runtime)
 file(REAL_PATH "${runtime}" VIGIE_CXX_RUNTIME)
