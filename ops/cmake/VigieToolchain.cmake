@@ -34,7 +34,7 @@ endif()
 add_compile_definitions(_GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT=1)
 
 # Programs look for the library in lib/vigie beside their own folder, both when installed and in the build folder.
-_vigie_ask_gcc(-print-file-name=libstdc++.so.6 runtime)
+_vigie_ask_gcc(-print-file-name=libstdc++.so runtime)
 file(REAL_PATH "${runtime}" VIGIE_CXX_RUNTIME)
 file(MAKE_DIRECTORY "${CMAKE_BINARY_DIR}/lib/vigie")
 file(CREATE_LINK "${VIGIE_CXX_RUNTIME}" "${CMAKE_BINARY_DIR}/lib/vigie/libstdc++.so.6" SYMBOLIC)
