@@ -18,7 +18,7 @@ set(VIGIE_HARDENING_FLAGS -fPIE -fstack-protector-strong -Wformat -Werror=format
 target_compile_options(vigie_flags INTERFACE ${VIGIE_HARDENING_FLAGS})
 add_link_options(-pie LINKER:-z,relro,-z,now,-z,noexecstack)
 
-# The debug packages find a program's symbols by its build id, which only Debian's compilers add by default.
+# The debug packages find a program's symbols by its build id, which conda-forge's GCC does not add by default.
 add_link_options(LINKER:--build-id)
 
 # With -z now, all symbols are bound at start-up, so the PLT would only add a jump to each call into a library.

@@ -33,7 +33,8 @@ endif()
 # the monotonic call. The test e2e/audit_growth fails without this.
 add_compile_definitions(_GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT=1)
 
-# Programs look for the library in lib/vigie beside their own folder, both when installed and in the build folder.
+# Programs look for libstdc++ in lib/vigie beside their own folder, both when installed and in the build folder.
+# The name is the linker's: for libstdc++.so.6, GCC can find Debian's older library first.
 _vigie_ask_gcc(-print-file-name=libstdc++.so runtime)
 file(REAL_PATH "${runtime}" VIGIE_CXX_RUNTIME)
 file(MAKE_DIRECTORY "${CMAKE_BINARY_DIR}/lib/vigie")

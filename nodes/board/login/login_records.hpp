@@ -19,6 +19,7 @@ class LoginRecords {
         logins_(logins),
         requests_(requests),
         saved_(context.settings().data / "logins", context.disk()) {
+    // As a member initialiser, this gets a false -Wmaybe-uninitialized from GCC 16.
     if (own_key) tickets_.emplace(*own_key);
   }
 
