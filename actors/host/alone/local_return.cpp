@@ -156,6 +156,18 @@ std::vector<LocalReturn::RankedExam> LocalReturn::ranked_exams() {
   return exams;
 }
 
+FedTime LocalReturn::in_shared_time(FedTime local) const {
+  return local >= to_shared_time_.since ? local + to_shared_time_.change : local;
+}
+
+/// An error of at most clock_tolerance is not corrected, because a correction changes message ids
+/// and opens tasks. The wait is therefore no longer than that.
+bool LocalReturn::is_ahead_of_shared_room(const Exam& exam, Now now) const {
+  const FedTime earliest = in_shared_time(room::returns_not_before(local_.room().state(), exam));
+  const Millis ahead = earliest - shared_.fed_now(now);
+  return ahead > 0_ms && is_within(ahead);
+}
+
 /// The memos precede the finished exams, because new shared orders need the hazards in them.
 /// While an exam waits for its stored messages, those of less urgent exams are not expedited.
 void LocalReturn::hand_over(Now now) {
@@ -176,7 +188,7 @@ void LocalReturn::hand_over(Now now) {
       waiting = priority;
       continue;
     }
-    if (!tried_.insert({id, step}).second) continue;
+    if (is_ahead_of_shared_room(exam, now) || !tried_.insert({id, step}).second) continue;
     auto exported =
         room::export_exam(state, id, static_cast<std::uint64_t>(record_.frozen_at.value));
     exported.record =
@@ -268,8 +280,7 @@ void LocalReturn::forward_parked_reports(Now now) {
     forwarding_.insert(id);
     has_proposed_ = true;
     FileReport report = as_forwarded(slot.record);
-    if (report.written >= to_shared_time_.since)
-      report.written = report.written + to_shared_time_.change;
+    report.written = in_shared_time(report.written);
     shared_.on_local(now, std::move(report), [this, id](const Answer& answer) {
       has_answer_ = true;
       if (answer.code == Errc::ok) return to_remove_.reports.push_back(id);

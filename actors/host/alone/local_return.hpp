@@ -60,6 +60,8 @@ class LocalReturn {
   bool is_due(Now now);
   Rank rank_of(const Exam& exam, bool may_search);
   std::vector<RankedExam> ranked_exams();
+  FedTime in_shared_time(FedTime local) const;
+  bool is_ahead_of_shared_room(const Exam& exam, Now now) const;
   void hand_over(Now now);
   void move_exams(Now now, std::vector<ExamId> exams);
   void add_to_import(Now now, ExamId exam, room::ExportedExam exported);

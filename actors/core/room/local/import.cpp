@@ -272,6 +272,22 @@ void store_import(Context& ctx, ImportRecord record) {
   ctx.state.erase_import(oldest.second);
 }
 
+/// A local clock can be fast by up to a minute without a correction. An instruction is dropped if
+/// the exam's progress is newer (T57), so neither may be dated in the future.
+void limit_to_present(const Context& ctx, Exam& exam) {
+  if (!levels::tracks_instructions(ctx.level())) return;
+  const auto limit = [&ctx](FedTime& at) { at = std::min(at, ctx.at); };
+  limit(exam.state_since);
+  limit(exam.cancel_asked_at);
+  limit(exam.first_image_at);
+  limit(exam.ready_at);
+  for (Instruction& instruction : exam.to_hospital) limit(instruction.at);
+  // The reason for a revised protocol is the note that has the instruction's timestamp.
+  for (Note& one : exam.notes) {
+    if (static_cast<EventKind>(one.event) == EventKind::protocol_revised) limit(one.at);
+  }
+}
+
 /// @return false: this revision, or a newer one, was imported before.
 bool import_exam(Context& ctx, Arrival arrival, const ExamTransfer& transfer) {
   Exam& exam = arrival.exam;
@@ -293,6 +309,7 @@ bool import_exam(Context& ctx, Arrival arrival, const ExamTransfer& transfer) {
     if (known->revision >= record.revision || known->content == record.content) return false;
     arrival.before = *known;
   }
+  limit_to_present(ctx, exam);
   record.exam = place_arrival(ctx, arrival, transfer.order);
   store_import(ctx, std::move(record));
   note_end_of_cut(ctx);

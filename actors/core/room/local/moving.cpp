@@ -23,13 +23,16 @@ bool is_being_delivered(const State& state, const Exam& exam) {
   });
 }
 
+bool has_waiting_p0(const State& state, const Exam& exam) {
+  return std::ranges::any_of(family_of(state, exam), [](const Exam* one) {
+    return one->urgency == Urgency::p0 && stage_of(*one) == ExamState::ready;
+  });
+}
+
 /// A hospital that is slow to acknowledge must not keep a P0 from the other centres' readers. The
 /// shared room sends the pending reports again.
 bool cannot_await_delivery(const State& state, const Exam& exam) {
-  return levels::follows_parent(state.scalars().level) &&
-         std::ranges::any_of(family_of(state, exam), [](const Exam* one) {
-           return one->urgency == Urgency::p0 && stage_of(*one) == ExamState::ready;
-         });
+  return levels::follows_parent(state.scalars().level) && has_waiting_p0(state, exam);
 }
 
 /// The shared room must learn that an order has ended before it gets the order that replaces it.
@@ -133,6 +136,19 @@ ReturnStep return_step(const State& local, const Exam& exam) {
     if (!is_moved(*one)) step = ReturnStep::move;
   }
   return step;
+}
+
+/// A text that is dated in the shared room's future would count as newer than the correction or
+/// change of patient that follows it. Its timestamp must stay, because message ids depend on it.
+FedTime returns_not_before(const State& local, const Exam& exam) {
+  if (has_waiting_p0(local, exam)) return {};  // the free readers already work in the shared room
+  FedTime newest;
+  for (const Exam* one : family_of(local, exam)) {
+    for (const Report& report : one->reports) newest = std::max(newest, report.at);
+    for (const Report& text : one->held_texts) newest = std::max(newest, text.at);
+    for (const RegionText& region : one->regions) newest = std::max(newest, region.text.at);
+  }
+  return newest;
 }
 
 void end_move(Context& ctx, Exam& exam) {

@@ -39,6 +39,8 @@ enum class ReturnStep : std::uint8_t {
 };
 /// It changes only when the local room applies an entry.
 ReturnStep return_step(const State& local, const Exam& exam);
+/// The exam stays until the shared room's time has reached this local timestamp; 0: no wait.
+FedTime returns_not_before(const State& local, const Exam& exam);
 
 struct ExportedExam {
   std::string record;  ///< for ImportExams

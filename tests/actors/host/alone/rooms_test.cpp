@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "actors/core/room/rules/instructions.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "tests/actors/host/stories.hpp"
@@ -357,6 +358,36 @@ TEST(Rooms, ALostRoomsNumbersAreNotRepeatedAfterAnOpeningWithAFastClock) {
   ASSERT_TRUE(c.reaches(LocalState::closed));
   ASSERT_EQ(exams_numbered(c.host(lyon), "EARLY"), 1u);
   expect_distinct_numbers(c, [] {});
+}
+
+// Only an error of more than a minute is corrected in the exported record.
+TEST(Rooms, NoReturnedReportIsDatedInTheFutureWhateverTheLocalClock) {
+  for (const Millis error : {0_ms - 50_s, 0_ms, 20_s, 50_s, 1_h}) {
+    SCOPED_TRACE(error.value);
+    Island c;
+    c.cut(marseille);
+    c.machine_boot = "boot 2";
+    c.utc_error = error;
+    c.restart();
+    ASSERT_TRUE(c.reaches(LocalState::open));
+    c.utc_error = {};
+    const ExamId exam = c.take(one("READ")).exam;
+    Client mia(c, p_mia, Role::reader, marseille), regulator(c, p_regulator, Role::regulator, lyon);
+    ASSERT_TRUE(regulator.attach(lyon));
+    c.read(mia, exam);
+    c.take(one("WAITS"));
+    c.heal(marseille);
+    ASSERT_TRUE(c.reaches(LocalState::returning));
+    EXPECT_TRUE(c.run_until([&] { return exams_numbered(c.host(lyon), "WAITS") == 1; }, 2_s));
+
+    c.sign(mia, exam);
+    const auto in_lyon = [&] { return c.host(lyon).room().state().exams().find(exam); };
+    const Millis wait = is_within(error) ? std::max(error, 0_ms) : 0_ms;
+    ASSERT_TRUE(c.run_until([&] { return in_lyon() != nullptr; }, wait + 2_s));
+    EXPECT_LE(in_lyon()->reports.at(0).at, c.host(lyon).room().now());
+    ASSERT_EQ(regulator.ask(PostMessage{exam, {1}, Role::technologist, "call us"}).code, Errc::ok);
+    EXPECT_TRUE(room::has_pending_instruction(*in_lyon()));
+  }
 }
 
 TEST(Rooms, TwoHundredExamsAreImportedWithinTenSecondsOverTheCable) {

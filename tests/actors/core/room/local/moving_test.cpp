@@ -161,6 +161,21 @@ TEST_F(InterruptedReading, NobodyIsInterruptedWhileNoReadingWaits) {
   EXPECT_EQ(step(exam), ReturnStep::stay);
 }
 
+TEST_F(InterruptedReading, ANewTextDelaysTheReturnUnlessAP0Waits) {
+  for (const Urgency urgency : {Urgency::p0, Urgency::p1}) {
+    const ExamId exam = reads(urgency);
+    const auto not_before = [&] {
+      return returns_not_before(local().room.state(), local().exam(exam));
+    };
+    EXPECT_FALSE(not_before());
+    mia().say(Preliminary{exam, local().exam(exam).epoch, {1}, "no bleeding"});
+    const FedTime written = local().exam(exam).reports.at(0).at;
+    EXPECT_EQ(not_before(), written);
+    asks(exam, Purpose::region);
+    EXPECT_EQ(not_before(), urgency == Urgency::p0 ? FedTime{} : written);
+  }
+}
+
 TEST_F(InterruptedReading, AReaderWhoPausesOrAcceptsAutomaticallyFinishesFirst) {
   const ExamId exam = reads(Urgency::p0);
   mia().away();

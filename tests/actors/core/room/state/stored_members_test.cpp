@@ -141,7 +141,7 @@ TEST(StoredMembers, EachMemberOfALocalCopyReachesTheSharedExam) {
     Night shared{with_one_entry_node()};
     shared.is_checked = false;  // a single change can break an invariant
     shared.submit("A1");
-    shared.at = local.at;
+    shared.at = local.at + 1_s;  // a changed timestamp must not be in the future
     EXPECT_EQ(shared.node(marseille, ImportExams{{transfer_bytes(transfer)}}).code, Errc::ok);
     return canonical_bytes(shared.exam(id));
   };

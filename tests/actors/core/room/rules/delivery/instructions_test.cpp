@@ -228,6 +228,41 @@ TEST(Instructions, ALocalRoomsHoldAndItsCallSurviveTheReturn) {
   }
 }
 
+/// The local room's clock is 50 s fast when `step` happens to a protocolled exam, which returns.
+ExamId return_from_fast_clock(TwoRooms& rooms, void (*step)(Night&, ExamId)) {
+  rooms.open().pass(50_s);
+  const ExamId id = rooms.local().protocolled("A1");
+  step(rooms.local(), id);
+  EXPECT_EQ(rooms.shared.node(marseille, ImportExams{{rooms.move(id).record}}).code, Errc::ok);
+  rooms.shared.pass(1_s);
+  return id;
+}
+
+TEST(Instructions, AMessageAboutAnExamThatEndedByAFastClockIsPhoned) {
+  TwoRooms rooms;
+  const ExamId id = return_from_fast_clock(rooms, [](Night& local, ExamId exam) {
+    local.head().cancel(exam);
+    local.node(marseille, DeliveryResult{exam, {}, 0, DeliveryOutcome::acked, "AA"});
+  });
+  ASSERT_EQ(rooms.shared.state(id), ExamState::cancelled);
+  rooms.shared.regulator().say(PostMessage{id, {1}, Role::technologist, "rappelez-nous"});
+  EXPECT_TRUE(find_instruction(rooms.shared.exam(id), InstructionKind::message));
+}
+
+TEST(Instructions, TheEndOfAHoldIsPhonedAfterImagesThatAFastClockDated) {
+  for (const auto step : {+[](Night& local, ExamId exam) { local.complete(exam); },
+                          +[](Night& local, ExamId exam) {
+                            local.node(marseille, ImagesProgress{{exam, {}}, 10});
+                          }}) {
+    TwoRooms rooms;
+    const ExamId id = return_from_fast_clock(rooms, step);
+    rooms.shared.regulator().say(Hold{id, "hCG"});
+    rooms.shared.regulator().say(RecordCall{id, "manipulateur"});
+    rooms.shared.regulator().say(Resume{id});
+    EXPECT_TRUE(find_instruction(rooms.shared.exam(id), InstructionKind::resume));
+  }
+}
+
 TEST(Instructions, AnUndeliveredCorrectionOrWithdrawalIsPhonedWhateverTheUrgency) {
   for (const ReportKind kind : {ReportKind::correction, ReportKind::withdrawal}) {
     InstructedExam one(Urgency::p3);

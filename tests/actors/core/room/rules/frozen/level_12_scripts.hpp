@@ -310,6 +310,18 @@ inline void sign_other_words_under_one_id(History& h) {
   return_all_exams(h);
 }
 
+inline void return_from_fast_clock(History& h) {
+  open_local_room(h);
+  h.is_local = true;
+  const FedTime shared_time = std::exchange(h.now, h.now + 50_s);
+  const ExamId exam = accept_order(h, ct_order("B", 2));
+  h.send(p_regulator, ReviseProtocol{exam, "TDM v1", "reason", "sans injection"});
+  h.send(p_regulator, AcquisitionComplete{{exam, {}}, {}, {}, 20, true});
+  h.send(a_node, Cancel{{exam, {}}, "reason"});
+  h.now = shared_time;
+  return_all_exams(h);
+}
+
 /// Raising the level trims a crowded roster, offers a child's exam, and leaves an old order idle.
 inline void prepare_upgrade(History& h) {
   accept_order(h, ct_order("B", 2), Urgency::p1);
@@ -349,7 +361,8 @@ inline std::uint64_t level_12_scripts(Level level, std::uint64_t hash) {
                             repeat_countersigned_texts,
                             settle_texts_of_opinion,
                             replace_report_locally,
-                            sign_other_words_under_one_id})
+                            sign_other_words_under_one_id,
+                            return_from_fast_clock})
     hash = run_script(script, d, level, hash).hash;
   History upgraded = run_script(prepare_upgrade, d, Level{11}, hash);
   upgraded.send(a_node, SetLevel{level});
