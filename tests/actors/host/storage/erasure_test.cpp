@@ -228,7 +228,9 @@ TEST_F(Erasing, NewLeadersAddNoErasureAndNoExamOutlastsItsPeriodByMoreThanADay) 
     pass(5_h);
     c_.run(30_s);
     erasures += forgotten().through != before;
-    if (step >= 15) EXPECT_GT(forgotten().through, closings[step - 15]) << step;
+    if (step >= 15) {
+      EXPECT_GT(forgotten().through, closings[step - 15]) << step;
+    }
   }
   EXPECT_LE(erasures, 5);
 }

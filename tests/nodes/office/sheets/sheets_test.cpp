@@ -228,7 +228,9 @@ TEST(XlsxReader, ADamagedWorkbookIsRefusedOrReadUnchanged) {
   for (std::size_t at = 4; at < whole.size(); at += 7) {
     std::string damaged = whole;
     damaged[at] = static_cast<char>(damaged[at] ^ 0x55);
-    if (!workbook_in(damaged).problem) EXPECT_EQ(grid_in(damaged), grid_in(whole)) << "byte " << at;
+    if (!workbook_in(damaged).problem) {
+      EXPECT_EQ(grid_in(damaged), grid_in(whole)) << "byte " << at;
+    }
     EXPECT_TRUE(is_refused_for(whole.substr(0, at), "damaged")) << "cut at " << at;
   }
 }
