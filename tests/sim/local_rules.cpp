@@ -80,9 +80,21 @@ void LocalRules::observe_local(SiteId site, const room::Room& room) {
       findings_.add("I15", "a local exam has an id that another room uses", {}, id, site);
     }
     const Exam& exam = slot.record;
+    follow_joined_texts(exam);
     if (!is_new || exam.parent || has(exam.flags, ExamFlag::goes_preliminary)) continue;
     order_of(exam).may_be_final = id;
     check_final(order_of(exam));
+  }
+}
+
+/// A stored signature that waited for a region becomes part of a report with the region's id.
+/// That report must then reach the shared room in its place.
+void LocalRules::follow_joined_texts(const Exam& exam) {
+  const auto whole = std::ranges::find(exam.reports, ReportKind::final_, &Report::kind);
+  if (whole == exam.reports.end() || !reports_under_way_.contains(whole->id)) return;
+  for (const Report& part : exam.reports) {
+    const bool is_joined = part.settled && part.id != whole->id && whole->text.contains(part.text);
+    if (is_joined && reports_under_way_.erase(part.id) > 0) report_acknowledged(whole->id);
   }
 }
 

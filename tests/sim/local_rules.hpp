@@ -116,6 +116,7 @@ class LocalRules {
   void check_examination(Examination& both);
   Order& order_of(const Exam& exam);
   void take(const room::State& shared, const Event& event);
+  void follow_joined_texts(const Exam& exam);
   void check_final(const Order& order);
   void check_import(const room::State& shared, const Exam& exam);
   void check_second_reading(const room::State& shared, const Exam& exam);

@@ -131,6 +131,12 @@ TEST(Simulation, ATextThatALocalRoomHoldsArrivesWithItsExam) {
   expect_clean(options);
 }
 
+TEST(Simulation, AStoredSignatureArrivesInTheReportThatJoinsItWithARegion) {
+  Options options = options_of("storage", 141040613);
+  options.faults_for = 10 * minute;
+  expect_clean(options);
+}
+
 // A centre that is cut off from the old ones follows the new one, and has not filed yet what it
 // kept.
 TEST(Simulation, WhatACentreStillKeepsIsNotLost) {
