@@ -55,6 +55,10 @@ TEST(StoppedPeople, AManualResendOfAReceivedReportRestartsItsWait) {
   EXPECT_TRUE(run(liveness_options(135050057)).violations.empty());
 }
 
+TEST(StoppedPeople, ALocalChangeOfUrgencyThatIsNotImportedDelaysNoPage) {
+  EXPECT_TRUE(run(liveness_options(3282011639)).violations.empty());
+}
+
 TEST(StoppedPeople, ExamsEscalateFromEveryStepInBothRooms) {
   auto coverage = expect_live_seeds(liveness_seeds);
   for (const std::string step :

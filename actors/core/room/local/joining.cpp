@@ -75,14 +75,22 @@ void join_message(const Context& ctx, Exam& exam, const ExamMessage& message) {
   all.push_back(message);
 }
 
+/// The shared exam takes only a higher urgency from the local one.
+bool takes_urgency(const Exam& exam, const Exam& local) {
+  return is_open(exam) && local.urgency < exam.urgency;
+}
+
 void join_history(Context& ctx, Exam& exam, const Arrival& arrival) {
   const Exam& local = arrival.exam;
+  // A change of urgency in the timeline delays the pager, so one without effect is left out.
+  const bool omits_urgency = levels::keeps_vital_cue(ctx.level()) && !takes_urgency(exam, local);
   for (TimelineItem item : local.timeline) {
     if (arrival.before && item.index <= arrival.before->revision) continue;
     // The shared exam has its own record of each change. See join_known_changes().
     if (is_stop(item) || is_event(item, EventKind::text_received) ||
         is_event(item, EventKind::change_acked))
       continue;
+    if (omits_urgency && is_event(item, EventKind::urgency_set)) continue;
     item.index = ctx.index;
     add_to_timeline(exam, item);
   }
@@ -278,10 +286,9 @@ void join_pause(Context& ctx, Exam& exam, const Arrival& arrival) {
 }
 
 void join_progress(Context& ctx, Exam& exam, const Arrival& arrival) {
-  const Urgency urgency = arrival.exam.urgency;
   join_pause(ctx, exam, arrival);
   join_history(ctx, exam, arrival);
-  if (is_open(exam) && urgency < exam.urgency) change_urgency(ctx, exam, urgency);
+  if (takes_urgency(exam, arrival.exam)) change_urgency(ctx, exam, arrival.exam.urgency);
   join_protocol(ctx, exam, arrival);
   if (levels::joins_unlinked_studies(ctx.level())) join_excluded(exam, arrival.exam);
   if (!is_ended_unread(exam.state)) join_images(ctx, exam, arrival);

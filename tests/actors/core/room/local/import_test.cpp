@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <random>
 
+#include "actors/core/room/rules/local_rules.hpp"
 #include "messages/types/node/report_timeline.hpp"
 #include "tests/actors/core/room/two_rooms.hpp"
 
@@ -137,6 +138,21 @@ TEST_F(Import, AKnownWaitingExamGainsWhatItsHospitalSaid) {
   EXPECT_FALSE(has_conflict(changed));
   EXPECT_EQ(shared.state(hand_over(second)), ExamState::cancelled);
   EXPECT_TRUE(is_delivered(shared.exam(cancelled))) << "the hospital has its notice";
+}
+
+TEST_F(Import, ALocalChangeOfUrgencyIsInTheTimelineOnlyIfItRaisesTheSharedOne) {
+  for (const Urgency there : {Urgency::p0, Urgency::p1, Urgency::p2}) {
+    TwoRooms rooms;
+    const ExamId exam = rooms.shared.protocolled("A1", Urgency::p1);
+    Night& here = rooms.open();
+    const ExamId copied = rooms.copy(exam);
+    ASSERT_EQ(here.regulator().say(SetUrgency{{copied, {}}, Urgency::p3, "first"}).code, Errc::ok);
+    ASSERT_EQ(here.regulator().say(SetUrgency{{copied, {}}, there, "second"}).code, Errc::ok);
+    const Exam& joined = rooms.shared.exam(rooms.hand_over(copied));
+    EXPECT_EQ(joined.urgency, std::min(there, Urgency::p1));
+    EXPECT_EQ(has_event(joined, EventKind::urgency_set), there == Urgency::p0);
+    EXPECT_EQ(std::ranges::count(joined.notes, "second", &Note::text), 1);
+  }
 }
 
 TEST_F(Import, ChangesOnBothSidesAreLeftToTheDutyHead) {

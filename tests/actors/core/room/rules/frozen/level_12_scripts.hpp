@@ -322,6 +322,12 @@ inline void return_from_fast_clock(History& h) {
   return_all_exams(h);
 }
 
+inline void lower_urgency_locally(History& h) {
+  const ExamId copy = continue_alone(h, accept_order(h, ct_order("A"), Urgency::p1));
+  h.send(p_regulator, SetUrgency{{copy, {}}, Urgency::p3, "reason"});
+  return_all_exams(h);
+}
+
 /// Raising the level trims a crowded roster, offers a child's exam, and leaves an old order idle.
 inline void prepare_upgrade(History& h) {
   accept_order(h, ct_order("B", 2), Urgency::p1);
@@ -362,7 +368,8 @@ inline std::uint64_t level_12_scripts(Level level, std::uint64_t hash) {
                             settle_texts_of_opinion,
                             replace_report_locally,
                             sign_other_words_under_one_id,
-                            return_from_fast_clock})
+                            return_from_fast_clock,
+                            lower_urgency_locally})
     hash = run_script(script, d, level, hash).hash;
   History upgraded = run_script(prepare_upgrade, d, Level{11}, hash);
   upgraded.send(a_node, SetLevel{level});
