@@ -166,8 +166,11 @@ bool delays_critical_result(const Exam& exam, TaskKind task) {
       exam.held_texts, [](const Report& text) { return !text.settled && !text.critical.empty(); });
 }
 
-/// A call that is left over from before the scan does not make a new instruction overdue.
 FedTime deadline_of(const Exam& exam, const Task& task, const Rules& rules) {
+  // The task opens late if its exam had no timer, as during a move. The hospital has still waited.
+  if (task.kind == TaskKind::call_hospital && exam.open_by)
+    return std::min(task.due, std::max(task.since, exam.open_by + rules.task));
+  // A call that is left over from before the scan does not make a new instruction overdue.
   if (task.kind != TaskKind::call_technologist || !exam.ready_at) return task.due;
   const auto first = std::ranges::find_if(exam.to_hospital, &Instruction::is_pending);
   return first == exam.to_hospital.end() ? task.due : std::max(task.due, first->at + rules.task);

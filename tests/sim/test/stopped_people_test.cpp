@@ -59,6 +59,10 @@ TEST(StoppedPeople, ALocalChangeOfUrgencyThatIsNotImportedDelaysNoPage) {
   EXPECT_TRUE(run(liveness_options(3282011639)).violations.empty());
 }
 
+TEST(StoppedPeople, AnUnopenedReportPagesInTimeAfterItsExamIsTakenBack) {
+  EXPECT_TRUE(run(liveness_options(142002894)).violations.empty());
+}
+
 TEST(StoppedPeople, ExamsEscalateFromEveryStepInBothRooms) {
   auto coverage = expect_live_seeds(liveness_seeds);
   for (const std::string step :

@@ -16,6 +16,7 @@ namespace {
 using replies::WaitStage;
 
 struct WaitingNight : Night {
+  using Night::Night;
   views::Wait wait_named(ExamId id, std::string_view name) const {
     const auto waits = views::waits_of(exam(id), room.directory().rules);
     const auto found = std::ranges::find(waits, name, &views::Wait::name);
@@ -120,6 +121,21 @@ TEST(Waits, ALateScanAsksTheRegulatorsThenTheDutyHeadThenPages) {
   EXPECT_EQ(night.stage_after(5_min, stroke, "scan"), WaitStage::duty_head);
   EXPECT_EQ(night.stage_after(5_min, stroke, "scan"), WaitStage::pager);
   EXPECT_EQ(night.stage_after(24_h, routine, "scan"), WaitStage::duty_head);
+}
+
+TEST(Waits, ACallAboutAnUnopenedReportThatOpensLateDoesNotDelayThePage) {
+  Directory without_feeds = three_centres();
+  for (Establishment& one : without_feeds.establishments) one.recipients.clear();
+  for (const Millis opened_after : {10_min, 15_min, 20_min}) {
+    WaitingNight night(without_feeds);
+    Actor& anne = night.read(p_anne);
+    const ExamId exam = night.being_read("A", anne, Urgency::p0);
+    anne.sign(exam, 1);
+    night.wait(opened_after);  // the only tick since the signature
+    EXPECT_EQ(night.stage_after(25_min - opened_after - 1_s, exam, "call_hospital"),
+              WaitStage::duty_head);
+    EXPECT_EQ(night.stage_after(1_s, exam, "call_hospital"), WaitStage::pager);
+  }
 }
 
 TEST(Waits, ADeferralIsBoundedAndThenTheEscalationStartsAgain) {
