@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
 #include "messages/types/node/region_headings.hpp"
@@ -64,6 +65,14 @@ RegionText& region_slot(Exam& exam, ExamId reading) {
   return *all.insert(reading ? all.end() : all.begin(), RegionText{reading});
 }
 
+/// The import stores a region that was read for another patient, side or procedure as a late
+/// report. Only a person may then make it part of the report.
+bool is_late_region(const State& state, const Exam& exam, const Report& text) {
+  return std::ranges::any_of(std::array{text.id, second_id(text)}, [&](ReportId id) {
+    return has_signed_text(exam, id) || state.parked().find(id);
+  });
+}
+
 /// Takes in the report from before the split, and regions that were signed below level 12.
 void collect_earlier_texts(const State& state, Exam& exam, ExamId except = {}) {
   if (!exam.regions.empty()) return;
@@ -81,6 +90,7 @@ void collect_earlier_texts(const State& state, Exam& exam, ExamId except = {}) {
   for (const Exam* child : region_readings(state, exam)) {
     const Report* text = answer_of(*child);
     if (!text || child->id == except || !is_open(exam)) continue;
+    if (is_late_region(state, exam, *text)) continue;
     region_slot(exam, child->id) = region_text_of(state, *child, *text);
   }
 }

@@ -60,6 +60,15 @@ bool has_reviewed(const State& state, const Exam& review, const Exam& parent,
          });
 }
 
+/// A region that was signed below level 12 joins the report only together with `report`.
+bool has_unreviewed_region(const State& state, const Exam& exam, const Report& report) {
+  if (!is_open(exam) || !is_split(state, exam)) return false;
+  if (!exam.regions.empty()) return std::ranges::any_of(exam.regions, &RegionText::awaits_review);
+  Exam joined = exam;
+  (void)with_regions(state, joined, report);
+  return std::ranges::any_of(joined.regions, &RegionText::awaits_review);
+}
+
 }  // namespace
 
 bool is_supervised(const State& state, const Exam& exam, PersonId reader) {
@@ -87,9 +96,8 @@ std::vector<const Report*> texts_to_review(const Exam& parent) {
 
 bool needs_supervision(const State& state, const Exam& exam, PersonId signer,
                        const Report& report) {
-  const bool has_unreviewed_region =
-      is_open(exam) && std::ranges::any_of(exam.regions, &RegionText::awaits_review);
-  if (!has_unreviewed_region && !is_supervised(state, exam, signer)) return false;
+  if (!has_unreviewed_region(state, exam, report) && !is_supervised(state, exam, signer))
+    return false;
   const bool is_per_text = levels::reviews_each_text(state.scalars().level);
   if (!is_per_text) {
     // Below level 11 only an exam's first report is reviewed, and only if a child exam fits.

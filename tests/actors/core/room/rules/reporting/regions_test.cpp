@@ -149,6 +149,22 @@ TEST_F(SplitReport, ASupervisedTextIsReviewedWhicheverRegionItIs) {
   }
 }
 
+TEST_F(SplitReport, ASupervisedRegionFromBeforeLevel12IsReviewedToo) {
+  Night older{directory(), Level{11}};
+  Actor &senior = older.read(p_anne), &resident = older.read(p_bruno);
+  exam = older.being_read("1", senior);
+  ask(senior, Purpose::region);
+  ASSERT_EQ(sign(resident, take(resident), "resident's text").code, Errc::ok);
+  ASSERT_EQ(older.node(lyon, SetLevel{Level{12}}).code, Errc::ok);
+  sign(senior, exam, "senior's text");
+  EXPECT_EQ(older.state(exam), ExamState::preliminary);
+  Actor& reviewer = older.read(p_lea);
+  EXPECT_EQ(sign(reviewer, take(reviewer), "agreed").code, Errc::ok);
+  sign(senior, exam, "senior's text");
+  EXPECT_EQ(older.state(exam), ExamState::validated);
+  EXPECT_TRUE(older.exam(exam).reports.back().text.contains("resident's text"));
+}
+
 TEST_F(SplitReport, AHeldCorrectionDoesNotUndoANewerOne) {
   start(bruno);
   ask(bruno, Purpose::region);
