@@ -63,6 +63,10 @@ TEST(StoppedPeople, AnUnopenedReportPagesInTimeAfterItsExamIsTakenBack) {
   EXPECT_TRUE(run(liveness_options(142002894)).violations.empty());
 }
 
+TEST(StoppedPeople, AnImportedPreliminaryReportDoesNotDelayTheTaskForAPendingOne) {
+  EXPECT_TRUE(run(liveness_options(142015931)).violations.empty());
+}
+
 TEST(StoppedPeople, ExamsEscalateFromEveryStepInBothRooms) {
   auto coverage = expect_live_seeds(liveness_seeds);
   for (const std::string step :

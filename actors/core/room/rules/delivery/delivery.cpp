@@ -36,6 +36,13 @@ const Delivery* last_pending(const Exam& exam, std::uint8_t recipient) {
   return at == exam.deliveries.rend() ? nullptr : &*at;
 }
 
+/// An import can bring a newer preliminary report without issuing the row again.
+FedTime pending_since(const Context& ctx, const Exam& exam, const Delivery& row) {
+  const FedTime written = owed_since(exam, row);
+  if (!row.issued || !levels::phones_every_missing_report(ctx.level())) return written;
+  return std::min(written, row.issued_at);
+}
+
 void drop_preliminary(Exam& exam) {
   const auto is_preliminary = [](const Delivery& d) { return d.version == preliminary_version; };
   if (std::erase_if(exam.deliveries, is_preliminary) > 0)
@@ -157,8 +164,8 @@ void message_waits(Context& ctx, Exam& exam) {
   const auto row = std::ranges::find_if(exam.deliveries, [](const Delivery& d) {
     return !d.is_notice() && d.state == DeliveryState::pending;
   });
-  const bool is_overdue =
-      row != exam.deliveries.end() && owed_since(exam, *row) + ctx.rules().undelivered <= ctx.at;
+  const bool is_overdue = row != exam.deliveries.end() &&
+                          pending_since(ctx, exam, *row) + ctx.rules().undelivered <= ctx.at;
   if (is_overdue && !has(exam.flags, ExamFlag::undelivered)) report_undelivered(ctx, exam, {});
   rename_owners(ctx, exam, ctx.at - ctx.rules().delivery_owner_timeout);
 }
