@@ -167,9 +167,9 @@ bool delays_critical_result(const Exam& exam, TaskKind task) {
 }
 
 FedTime deadline_of(const Exam& exam, const Task& task, const Rules& rules) {
-  // The task opens late if its exam had no timer, as during a move. The hospital has still waited.
-  if (task.kind == TaskKind::call_hospital && exam.open_by)
-    return std::min(task.due, std::max(task.since, exam.open_by + rules.task));
+  // A task that opens late, as after a move, must not delay the page for an unopened report.
+  if (room::is_result_call(task.kind) && exam.open_by && exam.urgency <= Urgency::p1)
+    return std::min(task.due, exam.open_by + rules.task);
   // A call that is left over from before the scan does not make a new instruction overdue.
   if (task.kind != TaskKind::call_technologist || !exam.ready_at) return task.due;
   const auto first = std::ranges::find_if(exam.to_hospital, &Instruction::is_pending);

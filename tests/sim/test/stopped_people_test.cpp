@@ -67,6 +67,10 @@ TEST(StoppedPeople, AnImportedPreliminaryReportDoesNotDelayTheTaskForAPendingOne
   EXPECT_TRUE(run(liveness_options(142015931)).violations.empty());
 }
 
+TEST(StoppedPeople, ALateCriticalMarkDoesNotDelayThePageForAnUnopenedReport) {
+  EXPECT_TRUE(run(liveness_options(142016298)).violations.empty());
+}
+
 TEST(StoppedPeople, ExamsEscalateFromEveryStepInBothRooms) {
   auto coverage = expect_live_seeds(liveness_seeds);
   for (const std::string step :

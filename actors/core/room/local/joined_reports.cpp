@@ -166,6 +166,9 @@ void join_report_acks(Context& ctx, Exam& exam, const Exam& local) {
   const ReportVersion newest = previous(next_version(exam));
   if (!newest || !is_same_version(ctx, exam, local, newest)) return;
   if (!local.open_by) exam.open_by = {};
+  // The hospital has been waiting since the local signature, not since the import.
+  if (levels::phones_every_missing_report(ctx.level()))
+    exam.open_by = std::min(exam.open_by, local.open_by);
   if (!is_acked || local.critical != exam.critical) return;
   const bool has_other_mark = !local.critical_marks.empty() &&
                               !std::ranges::all_of(exam.critical_marks, &CriticalMark::is_settled);

@@ -126,7 +126,7 @@ TEST(Waits, ALateScanAsksTheRegulatorsThenTheDutyHeadThenPages) {
 TEST(Waits, ACallAboutAnUnopenedReportThatOpensLateDoesNotDelayThePage) {
   Directory without_feeds = three_centres();
   for (Establishment& one : without_feeds.establishments) one.recipients.clear();
-  for (const Millis opened_after : {10_min, 15_min, 20_min}) {
+  for (const Millis opened_after : {10_min, 15_min, 20_min, 24_min}) {
     WaitingNight night(without_feeds);
     Actor& anne = night.read(p_anne);
     const ExamId exam = night.being_read("A", anne, Urgency::p0);

@@ -155,6 +155,22 @@ TEST_F(Import, ALocalChangeOfUrgencyIsInTheTimelineOnlyIfItRaisesTheSharedOne) {
   }
 }
 
+TEST(ImportWithoutFeed, TheDeadlineToOpenAReportCountsFromItsLocalSignature) {
+  Directory directory = with_one_entry_node();
+  for (Establishment& one : directory.establishments) one.recipients.clear();
+  TwoRooms rooms{.shared = Night{directory}, .room = {}};
+  const ExamId exam = rooms.shared.ready("1", Urgency::p0);
+  Night& here = rooms.open();
+  const ExamId copied = rooms.copy(exam);
+  Actor& mia = here.read(p_mia);
+  mia.free();
+  ASSERT_EQ(mia.accept_offer(copied).code, Errc::ok);
+  ASSERT_EQ(mia.sign(copied, 1).code, Errc::ok);
+  const FedTime due = here.at + 10_min;
+  here.wait(8_min);
+  EXPECT_EQ(rooms.shared.exam(rooms.hand_over(copied)).open_by, due);
+}
+
 TEST_F(Import, ChangesOnBothSidesAreLeftToTheDutyHead) {
   const ExamId exam = shared.protocolled("A1");
   Night& here = open();
