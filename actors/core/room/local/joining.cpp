@@ -80,17 +80,25 @@ bool takes_urgency(const Exam& exam, const Exam& local) {
   return is_open(exam) && local.urgency < exam.urgency;
 }
 
+/// A change of urgency in the timeline delays the pager, so one without effect is left out.
+bool is_void_urgency_change(const Exam& exam, const Exam& local, const TimelineItem& item) {
+  if (!is_event(item, EventKind::urgency_set) || takes_urgency(exam, local)) return false;
+  if (exam.urgency == Urgency::p0) return true;
+  // The hospital's request for P0 opens a task. Its screen needs both items to show the refusal.
+  return std::ranges::none_of(local.timeline, [&](const TimelineItem& other) {
+    return other.index == item.index && is_event(other, EventKind::task_opened);
+  });
+}
+
 void join_history(Context& ctx, Exam& exam, const Arrival& arrival) {
   const Exam& local = arrival.exam;
-  // A change of urgency in the timeline delays the pager, so one without effect is left out.
-  const bool omits_urgency = levels::keeps_vital_cue(ctx.level()) && !takes_urgency(exam, local);
   for (TimelineItem item : local.timeline) {
     if (arrival.before && item.index <= arrival.before->revision) continue;
     // The shared exam has its own record of each change. See join_known_changes().
     if (is_stop(item) || is_event(item, EventKind::text_received) ||
         is_event(item, EventKind::change_acked))
       continue;
-    if (omits_urgency && is_event(item, EventKind::urgency_set)) continue;
+    if (levels::keeps_vital_cue(ctx.level()) && is_void_urgency_change(exam, local, item)) continue;
     item.index = ctx.index;
     add_to_timeline(exam, item);
   }

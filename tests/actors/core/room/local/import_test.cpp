@@ -155,6 +155,15 @@ TEST_F(Import, ALocalChangeOfUrgencyIsInTheTimelineOnlyIfItRaisesTheSharedOne) {
   }
 }
 
+TEST_F(Import, AHospitalsRequestForP0StaysInTheTimeline) {
+  const ExamId exam = shared.protocolled("A1", Urgency::p1);
+  Night& here = open();
+  const ExamId copied = copy(exam);
+  ASSERT_EQ(here.requester().say(SetUrgency{{copied, {}}, Urgency::p0, "shock"}).code, Errc::ok);
+  ASSERT_TRUE(has_task(here.exam(copied), TaskKind::urgency_asked));
+  EXPECT_TRUE(has_event(shared.exam(hand_over(copied)), EventKind::urgency_set));
+}
+
 TEST(ImportWithoutFeed, TheDeadlineToOpenAReportCountsFromItsLocalSignature) {
   Directory directory = with_one_entry_node();
   for (Establishment& one : directory.establishments) one.recipients.clear();
