@@ -152,7 +152,8 @@ TEST_F(SplitReport, ASupervisedTextIsReviewedWhicheverRegionItIs) {
 TEST_F(SplitReport, ASupervisedRegionFromBeforeLevel12IsReviewedToo) {
   Night older{directory(), Level{11}};
   Actor &senior = older.read(p_anne), &resident = older.read(p_bruno);
-  exam = older.being_read("1", senior);
+  exam = older.ready("1");
+  take(senior);
   ask(senior, Purpose::region);
   ASSERT_EQ(sign(resident, take(resident), "resident's text").code, Errc::ok);
   ASSERT_EQ(older.node(lyon, SetLevel{Level{12}}).code, Errc::ok);
