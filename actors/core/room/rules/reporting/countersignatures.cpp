@@ -35,9 +35,10 @@ std::optional<Report> first_report_draft(const State& state, const Exam& exam) {
   if (!newest) return std::nullopt;
   Report draft = *newest;
   draft.kind = ReportKind::final_;
-  if (exam.regions.empty()) return draft;
+  if (!is_split(state, exam)) return draft;
   Exam copy = exam;
-  if (newest->kind == ReportKind::late) return with_regions(state, copy, std::move(draft));
+  const bool lacks_regions = exam.regions.empty() || newest->kind == ReportKind::late;
+  if (lacks_regions) return with_regions(state, copy, std::move(draft));
   const RegionText* main = main_text(exam);
   if (!main) return std::nullopt;
   const auto region = std::ranges::find_if(exam.regions, &RegionText::awaits_review);

@@ -66,7 +66,7 @@ RegionText& region_slot(Exam& exam, ExamId reading) {
 }
 
 /// The import stores a region that was read for another patient, side or procedure as a late
-/// report. Only a person may then make it part of the report.
+/// report. A reader who finds its words still valid must copy them.
 bool is_late_region(const State& state, const Exam& exam, const Report& text) {
   return std::ranges::any_of(std::array{text.id, second_id(text)}, [&](ReportId id) {
     return has_signed_text(exam, id) || state.parked().find(id);

@@ -10,6 +10,15 @@
 namespace vigie::room {
 namespace {
 
+/// A region that was signed below level 12 joins the report only together with `report`.
+bool has_unreviewed_region(const State& state, const Exam& exam, const Report& report) {
+  if (!is_open(exam) || !is_split(state, exam)) return false;
+  if (!exam.regions.empty()) return std::ranges::any_of(exam.regions, &RegionText::awaits_review);
+  Exam joined = exam;
+  (void)with_regions(state, joined, report);
+  return std::ranges::any_of(joined.regions, &RegionText::awaits_review);
+}
+
 bool has_reviewed(const State& state, const Exam& review, const Exam& parent,
                   const Report& report) {
   TimelineItem taken;
@@ -42,6 +51,8 @@ bool has_reviewed(const State& state, const Exam& review, const Exam& parent,
     const bool is_new_finding = std::ranges::none_of(texts_to_review(parent), is_marked);
     if (is_new_finding && !is_same(*own)) return false;
   }
+  // No stored text has that region yet, so the reviewer was not shown it.
+  if (parent.regions.empty() && has_unreviewed_region(state, parent, report)) return false;
   if (is_open(parent) && !parent.regions.empty()) {
     if (!std::ranges::all_of(parent.regions, is_before, &RegionText::text)) return false;
     // The preliminary report is the whole text that the reviewer was shown.
@@ -58,15 +69,6 @@ bool has_reviewed(const State& state, const Exam& review, const Exam& parent,
 
                   (is_open(parent) || shown->kind == report.kind);
          });
-}
-
-/// A region that was signed below level 12 joins the report only together with `report`.
-bool has_unreviewed_region(const State& state, const Exam& exam, const Report& report) {
-  if (!is_open(exam) || !is_split(state, exam)) return false;
-  if (!exam.regions.empty()) return std::ranges::any_of(exam.regions, &RegionText::awaits_review);
-  Exam joined = exam;
-  (void)with_regions(state, joined, report);
-  return std::ranges::any_of(joined.regions, &RegionText::awaits_review);
 }
 
 }  // namespace

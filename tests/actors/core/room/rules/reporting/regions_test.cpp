@@ -166,6 +166,27 @@ TEST_F(SplitReport, ASupervisedRegionFromBeforeLevel12IsReviewedToo) {
   EXPECT_TRUE(older.exam(exam).reports.back().text.contains("resident's text"));
 }
 
+TEST_F(SplitReport, AReviewThatBeganBeforeLevel12CoversARegionOnlyIfItIsShown) {
+  Directory two_residents = directory();
+  std::ranges::find(two_residents.people, p_anne, &Person::id)->privileges[0].status =
+      PrivilegeStatus::supervised;
+  Night older{two_residents, Level{11}};
+  Actor &first = older.read(p_anne), &second = older.read(p_bruno), &reviewer = older.read(p_lea);
+  exam = older.ready("1");
+  take(first);
+  ask(first, Purpose::region);
+  ASSERT_EQ(sign(second, take(second), "spleen").code, Errc::ok);
+  sign(first, exam, "normal head");
+  const ExamId review = take(reviewer);
+  ASSERT_EQ(older.node(lyon, SetLevel{Level{12}}).code, Errc::ok);
+  const Report shown =
+      draft_to_countersign(older.room.state(), older.exam(review)).value_or(Report{});
+  EXPECT_TRUE(shown.text.contains("normal head") && shown.text.contains("spleen")) << shown.text;
+  EXPECT_EQ(sign(reviewer, review, "agreed").code, Errc::ok);
+  sign(first, exam, "normal head");
+  EXPECT_EQ(older.state(exam), ExamState::preliminary);
+}
+
 TEST_F(SplitReport, AHeldCorrectionDoesNotUndoANewerOne) {
   start(bruno);
   ask(bruno, Purpose::region);
