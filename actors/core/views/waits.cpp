@@ -310,8 +310,9 @@ Wait wait_for(const Exam& exam, const Awaited& awaited, const Rules& rules) {
     wait.pager_at = {};
   // An exam that has just become urgent does not page for the time that it waited as a routine one.
   const bool is_queued = awaited.kind == WaitKind::regulator || awaited.kind == WaitKind::reader;
+  // A hospital can repeat its request for P0. An import brings the task without the flag.
   const bool is_only_asked =
-      has(exam.flags, ExamFlag::urgency_lowered);  // a hospital can repeat that
+      has(exam.flags, ExamFlag::urgency_lowered) || room::has_task(exam, TaskKind::urgency_asked);
   if (wait.pager_at && !is_queued && !awaited.is_critical && !is_only_asked) {
     if (const FedTime changed = latest_event(exam, {EventKind::urgency_set}))
       wait.pager_at = std::max(wait.pager_at, changed + facts.step());
