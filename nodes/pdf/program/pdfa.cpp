@@ -3,6 +3,11 @@
 #include <ft2build.h>
 #include FT_FREETYPE_H
 #include <glib.h>
+
+// This file uses only qpdf's C API. Its header also includes the C++ one, which does not compile as
+// C++23 in qpdf 12.2 (Debian 13). Defining that header's include guard leaves it out.
+#define QPDF_HH
+class QPDF;
 #include <qpdf/qpdf-c.h>
 
 #include <cstdlib>
