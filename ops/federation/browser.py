@@ -101,8 +101,21 @@ class Browser:
         """Waits for the button, choice or link whose name begins with this text, and clicks it."""
         def found() -> Any:
             return self.find(text, "button:enabled") or self.find(text, "label, a[href], summary")
-        button: Any = self.wait(f"a button {text!r}", found, seconds)
-        button.click()
+        self.click(f"a button {text!r}", found, seconds)
+
+    def click(self, what: str, find: Callable[[], Any], seconds: float = 20) -> None:
+        """Waits for the element that `find` returns, and clicks it. A redrawn element is looked up again."""
+        from selenium.common.exceptions import StaleElementReferenceException
+
+        def was_clicked() -> bool:
+            try:
+                element = find()
+                if element:
+                    element.click()
+                return bool(element)
+            except StaleElementReferenceException:
+                return False
+        self.wait(what, was_clicked, seconds)
 
     def shown(self) -> str:
         return str(self.run("return document.body.innerText"))

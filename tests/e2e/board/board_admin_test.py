@@ -67,11 +67,11 @@ class Administration(EndToEnd):
                              ".map((row) => row.innerText)", region)
 
     def press_in_row(self, text, label):
-        self.page.wait(f"{label} for {text}", lambda: self.page.run("""
+        self.page.click(f"{label} for {text}", lambda: self.page.run("""
             const row = [...document.querySelectorAll('.admin tr')]
                 .find((one) => one.innerText.includes(arguments[0]));
             return [...row?.querySelectorAll('button') ?? []].find((one) => one.innerText === arguments[1]);
-            """, text, label), TIMEOUT).click()
+            """, text, label), TIMEOUT)
 
     def confirm(self, public):
         self.press_in_row(fingerprint(public), "Examiner")

@@ -55,7 +55,7 @@ class Messages(EndToEnd):
 
     def open_thread(self, person, exam):
         page = self.at(person, "#exam/" + exam)
-        page.wait("the tab", lambda: page.find("Messages", ".tabs button"), TIMEOUT).click()
+        page.click("the tab", lambda: page.find("Messages", ".tabs button"), TIMEOUT)
         return page
 
     def test_a_message_waits_silently_for_a_busy_reader_and_is_answered(self):
@@ -81,7 +81,7 @@ class Messages(EndToEnd):
         page.driver.refresh()
         page.press("Notifications : 1", TIMEOUT)
         notice = "PREMIER Léa · 1 message non lu"
-        page.wait("its text", lambda: page.find(notice, "dialog .notice-text"), TIMEOUT).click()
+        page.click("its text", lambda: page.find(notice, "dialog .notice-text"), TIMEOUT)
         self.assertTrue(page.driver.current_url.endswith("#exam/" + first))
         page = self.open_thread(READER, first)
         page.reads(TEXT, TIMEOUT)

@@ -42,7 +42,7 @@ class Page:
 
     def choose(self, value: str) -> None:
         script = f"return document.querySelector('dialog option[value=\"{value}\"]')"
-        self.browser.wait(value, lambda: self.browser.run(script), TIMEOUT).click()
+        self.browser.click(value, lambda: self.browser.run(script), TIMEOUT)
 
     def close_dialog(self) -> None:
         self.browser.driver.switch_to.active_element.send_keys("\ue00c")
