@@ -5,6 +5,8 @@
 
 #include <condition_variable>
 #include <csignal>
+#include <filesystem>
+#include <fstream>
 #include <map>
 #include <mutex>
 #include <set>
@@ -352,6 +354,16 @@ TEST(Peers, TheLastKnownAddressOutlivesItsNameServer) {
   EXPECT_TRUE(a.recorder.until([&] { return a.recorder.up.size() == 2; }));
 }
 
+/// Such a thread is detached, so it can outlive the test that started it.
+bool has_resolver_thread() {
+  for (const auto& task : std::filesystem::directory_iterator("/proc/self/task")) {
+    std::string name;
+    std::ifstream(task.path() / "comm") >> name;
+    if (name == "vigie-names") return true;
+  }
+  return false;
+}
+
 /// A node in a process of its own, that can be killed or frozen.
 class NodeProcess {
  public:
@@ -396,6 +408,7 @@ TEST(Peers, KilledProcessIsLostAtOnceAndAFrozenOneByItsHeartbeat) {
   Node a(lyon), b(bordeaux), c(marseille), d(SiteId{4});
   a.heartbeat = b.heartbeat = {500_ms, 3600_s};  // only the closed connection can report b's death
   const auto allow = allow_peers({&a, &b, &c, &d});
+  ASSERT_TRUE(eventually([] { return !has_resolver_thread(); }));
   NodeProcess killed(b, allow);  // before any thread of this test exists
   NodeProcess frozen(c, allow);
   for (const auto& [watcher, node, process, signal] :
