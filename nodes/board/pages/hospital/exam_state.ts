@@ -86,9 +86,10 @@ export function isWithdrawn(exam: HospitalExam) {
 /** What became of the hospital's request for P0; empty if it made none, or it was granted. */
 export function vitalRequestState({tasks, urgency, timeline = []}: HospitalExam) {
   if (tasks.some((one) => one.task === 'urgency_asked')) return 'pending';
-  // The log entry that sets an urgency opens a task only for this request.
-  const opensTask = (index: unknown) =>
-    timeline.some((one) => one.event === 'TaskOpened' && one.index === index);
-  const wasAsked = timeline.some((one) => one.event === 'UrgencySet' && opensTask(one.index));
+  // The command that sets an urgency opens a task only for this request. All events from a local
+  // room have the index of their import, so their times must be equal too.
+  const opensTask = ({index, at}: (typeof timeline)[number]) =>
+    timeline.some((one) => one.event === 'TaskOpened' && one.index === index && one.at === at);
+  const wasAsked = timeline.some((one) => one.event === 'UrgencySet' && opensTask(one));
   return wasAsked && urgency !== 'p0' ? 'declined' : '';
 }

@@ -81,6 +81,11 @@ test('a request for P0 is pending while its task is open, and declined afterward
   );
 });
 
+test('an unrelated task that was imported with a change of urgency is no request for P0', () => {
+  const timeline = ['UrgencySet', 'TaskOpened'].map((event, at) => ({event, index: 4, at: `${at}`}));
+  assert.equal(vitalRequestState(exam('A', 'READY', {urgency: 'p1', timeline})), '');
+});
+
 test('a limb needs its side, and a man gets no pregnancy', () => {
   const form = {name: 'A', kind: 'CT_limb', question: 'Chute', phone: '1', sex: 'M', pregnancy: 'oui'};
   assert.deepEqual([missing(form), missing({...form, side: 'left'})], [['le côté'], []]);
