@@ -163,7 +163,7 @@ struct Report {
   ReportId id;            ///< made by the reader's client: signing twice is one report
   ReportVersion version;  ///< 0 while preliminary or late
   ReportKind kind = ReportKind::none;
-  bool settled = false;  ///< late only: somebody chose
+  bool settled = false;  ///< late: somebody chose; preliminary: written for another exam (T41)
   Epoch epoch;           ///< what its author held
   PersonId author;
   SiteId site;

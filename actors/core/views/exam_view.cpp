@@ -132,7 +132,7 @@ replies::ReportRow report_row(const View& v, const Exam& e, const Report& r) {
                          .at = v.utc(r.at),
                          .index = r.index,
                          .critical = r.critical,
-                         .settled = r.settled,
+                         .settled = r.settled && r.kind != ReportKind::preliminary,
                          .text = r.text,
                          .is_utf8 = is_utf8(r.text),
                          .misses_change = warns_of_missed_change(e, r),

@@ -13,7 +13,7 @@
 #include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/notices.hpp"
-
+#include "actors/core/room/rules/order_changes.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
 #include "actors/core/room/rules/twins.hpp"
 
@@ -175,6 +175,29 @@ ExamId create_imported(Context& ctx, const Arrival& arrival, const OrderRecord& 
   return exam.id;
 }
 
+/// How much it matters that the shared exam's order differs from that of its local copy.
+Assessment assess_shared_order(const State& state, const Exam& exam, const Exam& local) {
+  if (!is_other_exam(state, exam, local) && exam.stops.count <= local.stops.count)
+    return {was_amended(exam) ? Impact::inform : Impact::quiet};
+  Assessment stop{Impact::stop, exam.stops.all};
+  if (are_two_patients(state, exam.request, local.request)) stop.concerns.add(Concern::patient);
+  if (exam.request.side != local.request.side) stop.concerns.add(Concern::side);
+  if (stop.concerns.empty()) stop.concerns.add(Concern::other);
+  return stop;
+}
+
+/// A child exam from a local room has missed the changes of its parent's order in the shared room.
+/// An open one gets them now. A signed one cannot, so the duty head must look at its text.
+void follow_shared_order(Context& ctx, Exam& child, const Exam& local_parent) {
+  Exam& parent = ctx.state.edit_exam(child.parent);
+  if (order_version(parent.request) == order_version(local_parent.request)) return;
+  if (is_open(child))
+    return update_child(ctx, child, parent, assess_shared_order(ctx.state, parent, local_parent));
+  if (!answer_of(child) || !is_other_exam(ctx.state, parent, local_parent)) return;
+  keep_region_late(ctx, parent, child);
+  open_other_exam_conflict(ctx, parent);
+}
+
 /// An open child exam ends if its parent no longer needs it.
 ExamId create_child(Context& ctx, const Arrival& arrival) {
   const Exam* parent = ctx.state.exams().find(arrival.exam.parent);
@@ -186,6 +209,8 @@ ExamId create_child(Context& ctx, const Arrival& arrival) {
   if (is_listed) ctx.state.edit_exam(parent->id).children.push_back(id);
   Exam& child = ctx.state.edit_exam(id);
   if (is_open(child) && !is_needed) cancel_exam(ctx, child, "parent");
+  if (is_listed && levels::checks_imported_order(ctx.level()))
+    follow_shared_order(ctx, child, *arrival.parent);
   if (!is_listed && !child.reports.empty() && levels::tracks_answers(ctx.level())) {
     child.is_answer_unread = false;
     open_conflict(ctx, child, "lecture rendue en autonomie, absente de l'examen d'origine");
@@ -409,7 +434,8 @@ Answer on_import_exams(Context& ctx, const ImportExams& command) {
     for (Exam& exam : transfers[i].exams) family.push_back({std::move(exam), command.twins, i});
     renumber_regions(ctx, family);
     for (Arrival& arrival : family) {
-      if (import_exam(ctx, std::move(arrival), transfers[i])) answer.duplicate = false;
+      if (arrival.exam.parent) arrival.parent = &family.front().exam;
+      if (import_exam(ctx, arrival, transfers[i])) answer.duplicate = false;
     }
   }
   return answer;

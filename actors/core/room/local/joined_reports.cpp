@@ -35,7 +35,7 @@ bool is_next_version(const Context& ctx, const Exam& exam, const Exam& local,
                      const Report& report) {
   if (!is_version(report.kind) || report.version != next_version(exam)) return false;
   if (report.kind == ReportKind::final_) {
-    return is_open(exam) && !is_other_exam(ctx, exam, local);
+    return is_open(exam) && !is_other_exam(ctx.state, exam, local);
   }
   return is_final(exam.state) && exam.reports.size() < limits::reports_per_exam &&
          is_same_version(ctx, exam, local, previous(report.version)) &&
@@ -124,16 +124,16 @@ void adopt_final(Context& ctx, Exam& exam, const Exam& local, Report report) {
 void store_as_late_report(Context& ctx, Exam& exam, const Exam& local, Report report) {
   const bool was_version = is_version(report.kind);
   report.version = {};
+  // No later text may be built on a preliminary report that was written for another exam.
+  if (report.kind == ReportKind::preliminary && levels::checks_imported_order(ctx.level()))
+    report.settled = is_other_exam(ctx.state, exam, local);
   if (report.kind == ReportKind::preliminary || report.settled) {
     if (exam.reports.size() < limits::reports_per_exam) exam.reports.push_back(std::move(report));
     return;
   }
   if (was_sent_as_preliminary(local, report)) ask_to_phone_late(ctx, exam, report);
   (void)keep_late(ctx, exam, std::move(report));
-  if (was_version && is_open(exam)) {
-    open_conflict(ctx, exam,
-                  "lu en autonomie avec une autre identité, un autre côté ou un autre acte");
-  }
+  if (was_version && is_open(exam)) open_other_exam_conflict(ctx, exam);
 }
 
 void join_late_reports(Context& ctx, Exam& exam, const Exam& local) {
@@ -167,7 +167,7 @@ void join_report_acks(Context& ctx, Exam& exam, const Exam& local) {
   if (!newest || !is_same_version(ctx, exam, local, newest)) return;
   if (!local.open_by) exam.open_by = {};
   // The hospital has been waiting since the local signature, not since the import.
-  if (levels::phones_every_missing_report(ctx.level()))
+  if (levels::keeps_waits_at_import(ctx.level()))
     exam.open_by = std::min(exam.open_by, local.open_by);
   if (!is_acked || local.critical != exam.critical) return;
   const bool has_other_mark = !local.critical_marks.empty() &&
@@ -178,6 +178,11 @@ void join_report_acks(Context& ctx, Exam& exam, const Exam& local) {
 }
 
 }  // namespace
+
+void open_other_exam_conflict(Context& ctx, Exam& exam) {
+  open_conflict(ctx, exam,
+                "lu en autonomie avec une autre identité, un autre côté ou un autre acte");
+}
 
 void join_reports(Context& ctx, Exam& exam, const Arrival& arrival) {
   const Exam& local = arrival.exam;

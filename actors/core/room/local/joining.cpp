@@ -55,7 +55,7 @@ void join_order(Context& ctx, Exam& exam, const Arrival& arrival) {
   if (is_changed_here && !is_changed_there) return;  // the shared order is the newer one
   // Neither version can be preferred, so a person decides if the difference matters.
   const bool loses_change = is_changed_there && there.impact != Impact::quiet;
-  if (loses_change || is_other_exam(ctx, exam, local)) {
+  if (loses_change || is_other_exam(ctx.state, exam, local)) {
     open_conflict(ctx, exam, "la demande diffère de celle reçue en autonomie : appeler l'hôpital");
     if (there.impact == Impact::stop)
       stop_exam(ctx, exam, there.concerns | Concerns::of(Concern::set_aside));
@@ -98,7 +98,8 @@ void join_history(Context& ctx, Exam& exam, const Arrival& arrival) {
     if (is_stop(item) || is_event(item, EventKind::text_received) ||
         is_event(item, EventKind::change_acked))
       continue;
-    if (levels::keeps_vital_cue(ctx.level()) && is_void_urgency_change(exam, local, item)) continue;
+    if (levels::omits_void_urgency_change(ctx.level()) && is_void_urgency_change(exam, local, item))
+      continue;
     item.index = ctx.index;
     add_to_timeline(exam, item);
   }
@@ -379,10 +380,10 @@ bool was_amended(const Exam& exam) {
   return has_event(exam, EventKind::request_amended) || !exam.stops.all.empty();
 }
 
-bool is_other_exam(const Context& ctx, const Exam& exam, const Exam& local) {
+bool is_other_exam(const State& state, const Exam& exam, const Exam& local) {
   const Request &one = exam.request, &other = local.request;
   if (is_another(one.patient_key, other.patient_key)) return true;
-  if (are_two_patients(ctx.state, one, other)) return true;
+  if (are_two_patients(state, one, other)) return true;
   if (one.side != other.side) return true;
   // A value that only one of them states is no difference.
   const bool names_modalities =
@@ -390,7 +391,7 @@ bool is_other_exam(const Context& ctx, const Exam& exam, const Exam& local) {
   if (names_modalities && one.modality != other.modality) return true;
   if (one.procedure.empty() || other.procedure.empty()) return false;
   // A copy and its original that only changed quietly have two names for one procedure.
-  const bool is_copy = levels::assesses_changes(ctx.level()) && local.local.shared;
+  const bool is_copy = levels::assesses_changes(state.scalars().level) && local.local.shared;
   const bool is_amended = was_amended(exam) || was_amended(local);
   if (is_copy && !is_amended) return false;
   return one.procedure != other.procedure;

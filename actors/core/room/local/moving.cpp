@@ -167,7 +167,7 @@ void keep_for_reader(Context& ctx, Exam& exam, const Exam& moved) {
   const bool is_taken = exam.state != ExamState::ready || exam.reserved_for ||
                         std::ranges::count(exam.excluded, reader) > 0;
   // Their text is about another patient, side or procedure, or about other images.
-  const bool has_changed = is_other_exam(ctx, exam, moved) || !has_same_images(exam, moved);
+  const bool has_changed = is_other_exam(ctx.state, exam, moved) || !has_same_images(exam, moved);
   if (is_taken || has_changed) return;
   exam.last_reader = reader;
   exam.interrupted_epoch = moved.interrupted_epoch;

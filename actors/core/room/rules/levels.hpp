@@ -343,5 +343,11 @@ constexpr bool returns_with_reader(Level level) { return level >= Level{12}; }
 constexpr bool compares_words(Level level) { return level >= Level{12}; }
 /// A copy that a restored local room returns again joins the exam that it became before (T41).
 constexpr bool joins_restored_copy(Level level) { return level >= Level{12}; }
+/// A child exam or a preliminary report from a local room is compared with the shared order (T41).
+constexpr bool checks_imported_order(Level level) { return level >= Level{12}; }
+/// A local change of urgency that has no effect is left out of the shared timeline (T41).
+constexpr bool omits_void_urgency_change(Level level) { return level >= Level{12}; }
+/// An import does not restart the wait for a report's acknowledgement or opening (T53).
+constexpr bool keeps_waits_at_import(Level level) { return level >= Level{12}; }
 
 }  // namespace vigie::room::levels

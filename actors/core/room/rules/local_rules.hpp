@@ -103,6 +103,7 @@ struct Arrival {
   std::size_t position = 0;                 ///< of its record there
   std::optional<ImportRecord> before = {};  ///< of its previous import
   ExamId reserved_id = {};                  ///< in place of its own, which is taken
+  const Exam* parent = nullptr;             ///< of a child exam, as the local room had it
   /// Does its timeline have that event since the previous import?
   bool has_new(EventKind kind) const;
   /// Was the report imported as a version before?
@@ -131,7 +132,9 @@ void join_exam(Context& ctx, Exam& exam, const Arrival& arrival);
 /// Did its order change, other than quietly?
 bool was_amended(const Exam& exam);
 /// Do the two name another patient, side, procedure or modality?
-bool is_other_exam(const Context& ctx, const Exam& exam, const Exam& local);
+bool is_other_exam(const State& state, const Exam& exam, const Exam& local);
+/// Tells the duty head that a text was signed for another patient, side or procedure.
+void open_other_exam_conflict(Context& ctx, Exam& exam);
 /// Makes each new report the exam's next version, or else a late report.
 void join_reports(Context& ctx, Exam& exam, const Arrival& arrival);
 /// Marks as acknowledged what the local room has delivered already.

@@ -17,7 +17,9 @@ void apply_late_change(Context& ctx, Exam& exam, const Request& newer, bool is_s
                        const Assessment& assessment);
 /// Sends the changed order to the screens.
 void announce_change(Context& ctx, Exam& exam, const Assessment& assessment);
-/// Gives the open child exams of `parent` its current order and patient.
+/// Gives an open child exam the current order and patient of its parent.
+void update_child(Context& ctx, Exam& child, const Exam& parent, const Assessment& assessment);
+/// The same for all open child exams of `parent`.
 void update_children(Context& ctx, const Exam& parent, const Assessment& assessment);
 
 /// Asks for the review and the acknowledgement that `concerns` need in the exam's state, if any.

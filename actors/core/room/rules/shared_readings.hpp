@@ -43,6 +43,9 @@ void deliver_region(Context& ctx, const Exam& child, const Report& text);
 const RegionText* signed_region_of(const Exam& exam, PersonId author);
 /// Sends an addendum by a region's author while the report is still preliminary.
 Answer add_to_region(Context& ctx, Exam& exam, Report addendum, std::uint32_t revision);
+/// If `child` is a signed region of an open exam, stores its text there as a late report. It then
+/// does not join the exam's report.
+void keep_region_late(Context& ctx, Exam& exam, const Exam& child);
 /// Call after the reports of the exam's copy in a local room have been joined.
 void join_regions(Context& ctx, Exam& exam, const Exam& local);
 

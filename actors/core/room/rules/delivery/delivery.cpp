@@ -39,7 +39,7 @@ const Delivery* last_pending(const Exam& exam, std::uint8_t recipient) {
 /// An import can bring a newer preliminary report without issuing the row again.
 FedTime pending_since(const Context& ctx, const Exam& exam, const Delivery& row) {
   const FedTime written = owed_since(exam, row);
-  if (!row.issued || !levels::phones_every_missing_report(ctx.level())) return written;
+  if (!row.issued || !levels::keeps_waits_at_import(ctx.level())) return written;
   return std::min(written, row.issued_at);
 }
 

@@ -180,20 +180,22 @@ void announce_change(Context& ctx, Exam& exam, const Assessment& assessment) {
   event.session = in_hand_of(exam);
 }
 
+void update_child(Context& ctx, Exam& child, const Exam& parent, const Assessment& assessment) {
+  Request newer = parent.request;
+  if (child.purpose == Purpose::region) newer.region = child.request.region;
+  child.request.sealed = newer.sealed;
+  child.request.callback_phone = newer.callback_phone;
+  child.request.studies = newer.studies;
+  if (newer.patient_key != child.request.patient_key) child.imaging.priors.clear();
+  if (newer.patient_key || levels::compares_identities(ctx.level()))
+    ctx.state.set_patient(child.id, newer.patient_key);
+  change_and_stop(ctx, child, newer, true, assessment);
+  announce_change(ctx, child, assessment);
+}
+
 void update_children(Context& ctx, const Exam& parent, const Assessment& assessment) {
-  for (const Exam* found : open_children(ctx.state, parent)) {
-    Exam& child = ctx.state.edit_exam(found->id);
-    Request newer = parent.request;
-    if (child.purpose == Purpose::region) newer.region = child.request.region;
-    child.request.sealed = newer.sealed;
-    child.request.callback_phone = newer.callback_phone;
-    child.request.studies = newer.studies;
-    if (newer.patient_key != child.request.patient_key) child.imaging.priors.clear();
-    if (newer.patient_key || levels::compares_identities(ctx.level()))
-      ctx.state.set_patient(child.id, newer.patient_key);
-    change_and_stop(ctx, child, newer, true, assessment);
-    announce_change(ctx, child, assessment);
-  }
+  for (const Exam* child : open_children(ctx.state, parent))
+    update_child(ctx, ctx.state.edit_exam(child->id), parent, assessment);
 }
 
 void stop_exam(Context& ctx, Exam& exam, Concerns concerns) {

@@ -37,8 +37,8 @@ std::optional<Report> first_report_draft(const State& state, const Exam& exam) {
   draft.kind = ReportKind::final_;
   if (!is_split(state, exam)) return draft;
   Exam copy = exam;
-  const bool lacks_regions = exam.regions.empty() || newest->kind == ReportKind::late;
-  if (lacks_regions) return with_regions(state, copy, std::move(draft));
+  const bool is_whole_report = !exam.regions.empty() && newest->kind != ReportKind::late;
+  if (!is_whole_report) return with_regions(state, copy, std::move(draft));
   const RegionText* main = main_text(exam);
   if (!main) return std::nullopt;
   const auto region = std::ranges::find_if(exam.regions, &RegionText::awaits_review);

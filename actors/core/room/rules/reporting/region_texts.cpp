@@ -37,13 +37,25 @@ std::string doctor_name(const State& state, PersonId id) {
   return person->name + " (RPPS " + (person->rpps.empty() ? "inconnu" : person->rpps) + ')';
 }
 
+bool is_outdated(const State& state, const Exam& exam, const RegionText& region) {
+  if (has_event(exam, EventKind::procedure_changed, region.text.index)) return true;
+  // An imported text has the index of its import, which does not say when it was written. But its
+  // signed child exam still has the request of that time.
+  const Exam* child = state.exams().find(region.reading);
+  if (!child || !has_event(*child, EventKind::exam_imported)) return false;
+  const Report* answer = answer_of(*child);
+  const bool is_as_signed =
+      answer && answer->index == region.text.index && answer->at == region.text.at;
+  return is_as_signed && has_event(exam, EventKind::procedure_changed) &&
+         is_other_exam(state, exam, *child);
+}
+
 std::string region_section(const State& state, const Exam& exam, const RegionText& region) {
   std::string heading = title_of(exam, region) + std::string(region_reader_label) +
                         doctor_name(state, region.text.author);
   if (region.edited_by) heading += " - RELECTURE : " + doctor_name(state, region.edited_by);
   if (region.text.kind == ReportKind::preliminary) heading += provisional_region_label;
-  if (has_event(exam, EventKind::procedure_changed, region.text.index))
-    heading += outdated_region_label;
+  if (is_outdated(state, exam, region)) heading += outdated_region_label;
   return heading + '\n' + std::string(without_blank_ends(region.text.text));
 }
 
@@ -77,8 +89,8 @@ bool is_late_region(const State& state, const Exam& exam, const Report& text) {
 void collect_earlier_texts(const State& state, Exam& exam, ExamId except = {}) {
   if (!exam.regions.empty()) return;
   for (const Report& text : exam.reports) {
-    const bool stands =
-        is_open(exam) ? text.kind == ReportKind::preliminary : is_version(text.kind);
+    const bool stands = is_open(exam) ? text.kind == ReportKind::preliminary && !text.settled
+                                      : is_version(text.kind);
     if (!stands) continue;
     Report& main = region_slot(exam, {}).text;
     if (text.kind == ReportKind::addendum) {

@@ -51,7 +51,8 @@ void add_region(Context& ctx, Exam& exam, const RegionText& region) {
 void keep_late_once(Context& ctx, Exam& exam, Report text) {
   text.kind = ReportKind::late;
   text.id = region_id(ctx, exam, text);
-  if (!has_signed_text(exam, text.id)) (void)keep_late(ctx, exam, std::move(text));
+  if (has_signed_text(exam, text.id) || ctx.state.parked().find(text.id)) return;
+  (void)keep_late(ctx, exam, std::move(text));
 }
 
 const Report* last_version(const Exam& exam) {
@@ -96,6 +97,14 @@ Answer add_to_region(Context& ctx, Exam& exam, Report addendum, std::uint32_t re
   return done(exam);
 }
 
+void keep_region_late(Context& ctx, Exam& exam, const Exam& child) {
+  const Report* answer = answer_of(child);
+  if (child.purpose != Purpose::region || !answer || !is_open(exam)) return;
+  Report text = *answer;
+  text.version = {};
+  keep_late_once(ctx, exam, std::move(text));
+}
+
 void join_regions(Context& ctx, Exam& exam, const Exam& local) {
   if (exam.regions.empty() && local.regions.empty()) return;
   std::vector<RegionText> others = local.regions;
@@ -104,7 +113,7 @@ void join_regions(Context& ctx, Exam& exam, const Exam& local) {
   const bool is_adopted = ours && theirs && ours->id == theirs->id && ours->text == theirs->text;
   if (theirs && !is_adopted) return;  // join_reports() has stored it with all its regions
   if (is_adopted) std::swap(others, exam.regions);
-  const bool is_doubtful = !is_adopted && is_other_exam(ctx, exam, local);
+  const bool is_doubtful = !is_adopted && is_other_exam(ctx.state, exam, local);
   for (RegionText& region : others) {
     if (has_region_text(exam, region) || (!region.reading && !is_open(exam))) continue;
     region.text.version = {};

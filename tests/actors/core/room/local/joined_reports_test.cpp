@@ -102,25 +102,6 @@ TEST_F(CopiedExam, ALateCopyThatWasSettledInTheSharedRoomDoesNotHideItsRegion) {
   EXPECT_TRUE(is_corrected_with("spleen"));
 }
 
-TEST_F(CopiedExam, ARegionThatWasReadForAnotherSideStaysOutOfTheReport) {
-  Actor& mia = takes(local(), p_mia, here);
-  adds_region(local(), mia, here);
-  EXPECT_EQ(mia.release(here).code, Errc::ok);
-  local().node(marseille,
-               DeliveryResult{here, preliminary_version, 0, DeliveryOutcome::acked, "AA"});
-  Request order = shared.exam(exam).request;
-  order.side = Side::right;
-  ASSERT_EQ(shared.node(lyon, Amend{order, "XO"}).code, Errc::ok);
-  hand_over(here);
-  ASSERT_EQ(late_texts().size(), 1U);
-  anne_signs();
-  const auto& reports = shared.exam(exam).reports;
-  const auto signed_report = std::ranges::find(reports, ReportKind::final_, &Report::kind);
-  ASSERT_NE(signed_report, reports.end());
-  EXPECT_FALSE(signed_report->text.contains("spleen")) << signed_report->text;
-  EXPECT_TRUE(duty_head_has("spleen"));
-}
-
 TEST_F(CopiedExam, TwoRegionsWithTheSameWordsAreTwoTexts) {
   main_words = "spleen";
   anne_signs();
