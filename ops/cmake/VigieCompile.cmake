@@ -17,6 +17,10 @@ endif()
 
 # _vigie_optimise(TARGET KIND): KIND is O1 or O2. GCC refuses a header that was precompiled with other options.
 function(_vigie_optimise target kind)
+  if(VIGIE_SANITIZE)  # -O2 compiles much longer, and the fortified functions bypass the sanitizers' checks
+    target_compile_options(${target} PRIVATE -O1)
+    return()
+  endif()
   target_compile_options(${target} PRIVATE -${kind} -D_FORTIFY_SOURCE=2 "$<$<BOOL:${VIGIE_OPTIMISE}>:-g1;-gz>")
 endfunction()
 
