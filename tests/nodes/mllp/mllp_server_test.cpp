@@ -170,7 +170,7 @@ TEST(MllpServer, AnswersWhatCameBeforeThenResets) {
 
 TEST(MllpServer, ResetsWhenTheRoomDoesNotAnswerInTime) {
   DoorTimes times;
-  times.answer_max = 50_ms;
+  times.answer_max = 1_s;  // it also applies to the second order, which must be answered in time
   Bench bench({alpes()}, times);
   Socket ris = bench.connect();
   ris.message(order("M1", "A1"));
