@@ -4,6 +4,7 @@ import http.cookiejar
 import json
 import os
 import re
+import socket
 import ssl
 import subprocess
 import threading
@@ -135,8 +136,10 @@ class EventStream:
                                                   skip_utf8_validation=True)  # recv() decodes strictly
         self.received: list[dict[str, Any]] = []
         self.is_over = threading.Event()
-        threading.Thread(target=self.receive_all, daemon=True).start()
-        threading.Thread(target=self.beat, daemon=True).start()
+        self.receiver = threading.Thread(target=self.receive_all, daemon=True)
+        self.heartbeat = threading.Thread(target=self.beat, daemon=True)
+        self.receiver.start()
+        self.heartbeat.start()
 
     def receive_all(self) -> None:
         with contextlib.suppress(Exception):  # closed, by whichever side
@@ -163,5 +166,12 @@ class EventStream:
         return wait_until(f"{kind} {wanted}", found, seconds, every=0.02)
 
     def close(self) -> None:
-        self.socket.close()
-        self.socket.shutdown()  # close() does nothing once the board has closed its end
+        """Both threads end first, or they could use the descriptor after another connection has taken it."""
+        self.is_over.set()
+        self.heartbeat.join()
+        with contextlib.suppress(Exception):  # the board may have closed its end
+            self.socket.send_close()
+            self.receiver.join(3)
+            self.socket.sock.shutdown(socket.SHUT_RDWR)  # wakes the receiver if the board is silent
+        self.receiver.join()
+        self.socket.shutdown()
