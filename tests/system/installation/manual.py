@@ -62,7 +62,7 @@ def unattended(text: str, name: str) -> str:
                   r"\n\g<0>", text)
     # Wait until the owner's earlier session has ended: its lease starts again when the centres boot.
     text = re.sub(r"(?m)^vigie .*key rotate \S+$",
-                  r"for _ in {1..55}; do \g<0> && exit; sleep 5; done; false", text)
+                  r"(for _ in {1..55}; do \g<0> && exit; sleep 5; done; false)", text)
     # Answer the prompt for the lost centres.
     lost = "".join(f" --lost {centre}" for centre in FOUNDERS if centre != name)
     text = re.sub(r"(?m)^runuser .*vigie recover .*$", r"\g<0>" + lost, text)
