@@ -78,7 +78,7 @@ vigie_module(messages/hl7 FOLDERS text syntax terms payload orders engines repor
 # Cores: deterministic logic without clocks, threads or I/O.
 vigie_module(actors/core/routing DEPS messages/types PUBLIC_EXTERNAL absl::btree absl::inlined_vector)
 vigie_module(actors/core/room FOLDERS rules/orders rules/imaging rules/dispatch rules/reporting rules/delivery
-                                      rules/federation local rules state
+                                      rules/federation local replay rules state
              DEPS messages/types messages/identity actors/core/routing
              EXTERNAL PkgConfig::xxhash PkgConfig::sodium)
 vigie_module(actors/core/kpi DEPS messages/types actors/core/room)

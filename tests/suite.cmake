@@ -26,7 +26,7 @@ vigie_test(actors/core/subscription WITH actors/reader actors/regulator actors/q
 vigie_test(actors/core/delivery DEPS actors/core/delivery)
 vigie_test(actors/host SIM "*CrashMatrix*" TIMEOUT 300 WORDS_OF actors/core/room messages/codec
            DEPS actors/host actors/core/room actors/core/replica messages/codec messages/hl7
-           actors/regulator storage/memory nodes/site ops/telemetry EXTERNAL nlohmann_json::nlohmann_json)
+           messages/workflow actors/regulator storage/memory nodes/site ops/telemetry EXTERNAL nlohmann_json::nlohmann_json)
 vigie_test(actors/loop DEPS actors/loop)
 vigie_test(actors/supervisor DEPS actors/supervisor nodes/client ops/telemetry)
 vigie_test(storage/faults LABEL sim TIMEOUT 300 DEPS storage/memory storage/rocks

@@ -11,6 +11,7 @@
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/views/waits.hpp"
 #include "actors/host/clients/auditing.hpp"
+#include "actors/host/clients/signed_texts.hpp"
 #include "messages/types/base/holds.hpp"
 #include "messages/types/protocol/batch.hpp"
 #include "ops/telemetry/exception_boundary.hpp"
@@ -161,6 +162,13 @@ void Serving::handle(Now now, ClientInput& in, ClientRequest& request) {
     const auto done =
         may ? leadership_.expand(apply->directory, room_.state().utc()) : Result<void>{};
     if (!done) return refuse_by_state(done.error());
+  }
+  if (is_report(request.command)) {
+    // Without a leader the text is stored, and checked again when it is forwarded.
+    const bool will_catch_up = is_behind_client && replica_.leader() && !node_.halting.is_halted();
+    if (will_catch_up && lacks_order_of(room_.state(), request.command))
+      return refuse_early({Errc::no_leader, {}});
+    check_side(room_.state(), request.command);
   }
   queries_.listed().complete(request.command);
   if (const auto allowed = check_privacy(*key, request); !allowed) {

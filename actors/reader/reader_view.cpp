@@ -40,6 +40,8 @@ bool ReaderView::wants(const Event& event) {
     case EventKind::critical_acked:
     case EventKind::report_revised:
     case EventKind::report_returned:
+    case EventKind::report_outdated:
+    case EventKind::report_confirmed:
     case EventKind::critical_raised:
     case EventKind::message_posted:
     case EventKind::message_waiting:

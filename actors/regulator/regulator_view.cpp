@@ -60,6 +60,8 @@ bool RegulatorView::wants(const Event& event) {
     case EventKind::instructions_received:
     case EventKind::wait_deferred:
     case EventKind::critical_raised:
+    case EventKind::report_outdated:
+    case EventKind::report_confirmed:
     case EventKind::message_posted:
     case EventKind::messages_read:
     case EventKind::study_linked:

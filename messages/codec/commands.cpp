@@ -41,7 +41,8 @@ RECORD(Assessment, schema::Assessment,
   VALUE(new_hazards, NewHazards)
   VALUE(lifted_hazards, LiftedHazards)
   VALUE(sets_vital_cue, SetsVitalCue)
-  ENUM(vital_cue, VitalCue))
+  ENUM(vital_cue, VitalCue)
+  ENUM(question_side, QuestionSide))
 
 RECORD(Checklist, schema::Checklist,
   ENUM(allergy, Allergy)
@@ -141,13 +142,19 @@ RECORD(Release, schema::Release,
   GROUP(epoch, Epoch)
   NAME(reason, Reason))
 
+GENERIC_RECORD(SideCheck,
+  VALUE(confirmed, Confirmed)
+  VALUE(is_queued, Queued)
+  VALUE(is_open, SideOpen))
+
 RECORD(Preliminary, schema::ReportText,
   VALUE(exam, Exam)
   GROUP(epoch, Epoch)
   VALUE(report, Report)
   DATA(text, Text, limits::report_bytes)
   OMIT_EMPTY(NAME(critical, Critical))
-  VALUE(revision, Revision))
+  VALUE(revision, Revision)
+  FLAT(side_check))
 
 RECORD(Sign, schema::ReportText,
   VALUE(exam, Exam)
@@ -157,7 +164,8 @@ RECORD(Sign, schema::ReportText,
   OMIT_EMPTY(NAME(critical, Critical))
   VALUE(revision, Revision)
   VALUE(seen, Seen)
-  VALUE(countersigns, Countersigns))
+  VALUE(countersigns, Countersigns)
+  FLAT(side_check))
 
 RECORD(SettleLate, schema::SettleLate,
   VALUE(exam, Exam)
@@ -326,6 +334,11 @@ RECORD(ReviseReport, schema::ReviseReport,
   OMIT_EMPTY(NAME(critical, Critical))
   VALUE(drops_critical, DropsCritical)
   VALUE(seen, Seen)
+  VALUE(revision, Revision)
+  FLAT(side_check))
+
+RECORD(ConfirmReport, schema::ConfirmReport,
+  VALUE(exam, Exam)
   VALUE(revision, Revision))
 
 RECORD(ExamRef, schema::AckCritical::Exam,
@@ -417,7 +430,8 @@ RECORD(FileReport, schema::FileReport,
   VALUE(written, Written)
   CUSTOM(report, write(wire.initReport(), x.report), )
   REQUIRE(read(wire.getReport(), x.report), bad_value, Report)
-  VALUE(revision, Revision))
+  VALUE(revision, Revision)
+  VALUE(images, Images))
 
 RECORD(ReaderContact, schema::ReaderContact,
   VALUE(session, Session)

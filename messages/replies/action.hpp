@@ -72,7 +72,8 @@ enum class ActionName : std::uint8_t {
   ack_instructions,
   defer_wait,
   record_call,
-  same_patient
+  same_patient,
+  confirm_report
 };
 std::string_view name_of(ActionName value);
 

@@ -74,6 +74,8 @@ struct RegionRow {
   std::string text;
   std::string critical;
   Extras extras = {};
+  /// It was written for another patient, side or procedure, and is left out of the report. @sparse
+  bool misses_change = false;
 };
 
 /// @name Note
@@ -105,7 +107,8 @@ struct ReportRow {
   /// If false, the text is stored as received, and invalid bytes are shown as U+FFFD.
   /// @tracked @optional
   bool is_utf8 = true;
-  /// Its author did not know of a change of side, procedure or modality. @sparse @tracked
+  /// It was written for another patient, side or procedure, and is not sent. A hospital's user gets
+  /// a notice in place of its text. @sparse @tracked
   bool misses_change = false;
   /// A `late` text that the room did not send: the request had changed, or its author is
   /// supervised. Unless it is `settled`, its author can send it again after the review. @sparse
@@ -134,6 +137,18 @@ struct ReportRow {
   std::string draft = {};  ///< That draft, if the reviewer changed it. @sparse
   /// What the reviewer has changed. @board @optional
   std::optional<std::vector<ReportChange>> draft_changes = {};
+  /// The number of images that it was written for, if more have arrived since. @sparse @tracked
+  std::uint32_t images_read = 0;
+  /// With `misses_change`: the procedure that it was written for, if that is recorded. @sparse
+  std::string written_for = {};
+  /// With `misses_change`: what has changed since, such as `side` or `patient`. @sparse
+  /// @schema {"type": "array", "items": {"type": "string"}}
+  std::vector<Concern> outdated_by = {};
+  /// If the side has changed: the one that it was written for. @tracked
+  std::optional<Side> written_side = {};
+  /// Of the first version: the passages of preliminary reports that it does not repeat. What a
+  /// reviewer has changed is in `draft` instead. @sparse
+  std::vector<ReportChange> dropped_passages = {};
 };
 
 enum class DeliveryStatus : std::uint8_t { unrecognised, pending, acked, failed };
@@ -146,7 +161,8 @@ enum class MessageKind : std::uint8_t {
   preliminary,
   protocol,
   not_cancelled,
-  chart_withdrawal
+  chart_withdrawal,
+  recall
 };
 std::string_view name_of(MessageKind value);
 

@@ -38,6 +38,9 @@ struct TaskRow {
   std::vector<ExamNumber> twins = {};
   /// No number or full identity links it to those exams, so it needs no alarm. @sparse @tracked
   bool only_similar = false;
+  /// Set once the task has got a second item, such as more images. To close it, send it back as
+  /// `seen`. @sparse @tracked
+  LogIndex newest_item = {};
   Extras extras = {};
 };
 
@@ -77,7 +80,7 @@ struct ExamRow {
   /// "regulator": {"type": "integer"}, "reader": {"type": "integer"},
   /// "duty_head": {"type": "integer"}}}
   Pairs<Role, std::uint32_t> unread_messages;
-  /// The newest report text misses a change of side, procedure or modality. @sparse @tracked
+  /// The report was written for another patient, side or procedure. @sparse @tracked
   bool outdated_report = false;
   /// Grows with each change that must be reviewed. Repeat it in `accept`, `revise_protocol`,
   /// `ack_change` and `close_task`. @sparse @tracked

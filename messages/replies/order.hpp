@@ -59,6 +59,7 @@ struct ReportPart {
 struct TextRun {
   std::string text;
   bool changed = false;
+  Extras extras = {};
 };
 
 /// Sentences that a correction has changed, removed or added.
@@ -66,6 +67,7 @@ struct ReportChange {
   std::string heading;  ///< Of their section; may be empty.
   std::vector<TextRun> before;
   std::vector<TextRun> after;
+  Extras extras = {};
 };
 
 }  // namespace vigie::replies

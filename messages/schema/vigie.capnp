@@ -632,6 +632,7 @@ struct Command {
     ackInstructions @93 :AckInstructions;
     recordCall @94 :RecordCall;
     deferWait @95 :DeferWait;
+    confirmReport @96 :ConfirmReport;
   }
 }
 
@@ -699,6 +700,8 @@ struct Assessment {
   setsVitalCue @6 :Bool;
   # From level 12 on: `vitalCue` replaces the exam's.
   vitalCue @7 :VitalCue;
+  questionSide @8 :Side;
+  # From level 13 on: left or right, if the clinical question names only that one.
 }
 
 enum Likeness {
@@ -788,7 +791,8 @@ struct Accept {
   # From level 9 on: free text for the technologist; at most `details`.
   revision @7 :UInt32;
   # From level 10 on: the exam's `revision` as the user saw it. If the order has changed since, the
-  # reply is `stale`. 0: not stated.
+  # reply is `stale`. 0: from level 13 on, the revision at the claim or at the last review; the reason is
+  # then `revision_needed`.
   checklist @8 :Checklist;
 }
 
@@ -908,9 +912,9 @@ struct ReportText {
   # The code of a critical finding that the hospital must acknowledge. For a preliminary report, from
   # level 9 on.
   revision @6 :UInt32;
-  # From level 11 on: the exam's `revision` as the author saw it; 0: not stated. If the patient, side,
-  # procedure, modality, region or injection has changed since, the text is stored and not sent. The
-  # reply is then `stale` with the reason `request_changed`, and the reader still has the exam.
+  # The exam's `revision` as the author saw it. 0: the one that they accepted or last acknowledged. If
+  # the patient, side, procedure, modality, region or injection has changed since, the text is stored and
+  # not sent. The reply is then `stale` with the reason `request_changed`, and the reader still has the exam.
   seen @7 :UInt64;
   # For `sign`, from level 12 on: the exam's `result_index` when the author was shown its `opinions`.
   # An answer that they were not shown opens the task `unread_answer`.
@@ -919,6 +923,15 @@ struct ReportText {
   # reviewer. Give the review's `countersign.index` as it was shown. If the text under review has changed
   # since, the reply is `stale` with the reason `reviewed_text_changed`, and the reviewer still has the
   # review. 0: the text is only an answer to the author.
+  confirmed @9 :UInt64;
+  # The `confirmed` of this very text's read-back, once the author has confirmed its questions. Without
+  # it, a text that names only the side opposite to the order is stored and not sent. The reply is then
+  # `wrong_state` with the reason `side_unconfirmed`, and the reader still has the exam.
+  queued @10 :Bool;
+  # The text was signed while no centre could read it back. It is sent without `confirmed`, and its
+  # question opens the task `unconfirmed_side`.
+  sideOpen @11 :Bool;
+  # Left false by clients: the entry node sets it.
 }
 
 struct ExamReason {
@@ -951,7 +964,9 @@ struct AckInstructions {
   # From level 12 on: the sender has seen the exam's instructions to their role.
   exam @0 :ExamRef;
   through @1 :UInt32;
-  # The number of the newest instruction that was shown. 0: all. 1: none, since numbers start at 2.
+  # The number of the newest instruction that was shown. 1: none, since numbers start at 2.
+  # 0: from level 13 on, only the oldest pending one, unless another was pending when it was issued. If one
+  # is left, the reply is `ok` with the reason `newer_item`.
   onlyOpened @2 :Bool;
   # They were displayed, and the person has confirmed nothing. This is not enough for a withdrawn
   # injection, or for a hold after the protocol.
@@ -1042,8 +1057,8 @@ struct TellResult {
   # Without patient data. At most `details`; 128 bytes below level 10.
   seen @3 :UInt64;
   # From level 12 on: the exam's `result_index` as the caller saw it. A newer result still needs its
-  # call, and the reply is then `ok` with the reason `newer_result`. 0: the call covers every result,
-  # except a further critical finding of the last minute; a reader's call covers only their own marks.
+  # call, and the reply is then `ok` with the reason `newer_result`. 0: from level 13 on, the results
+  # that existed when the task to phone them opened; a reader's call covers only their own marks.
 }
 
 struct AckCritical {
@@ -1079,6 +1094,21 @@ struct ReviseReport {
   # As in ReportText; ignored for a withdrawal.
   seen @7 :UInt64;
   # As in ReportText.
+  confirmed @8 :UInt64;
+  # As in ReportText.
+  queued @9 :Bool;
+  # As in ReportText.
+  sideOpen @10 :Bool;
+  # Left false by clients: the entry node sets it.
+}
+
+struct ConfirmReport {
+  # A report that was written for another patient, side or procedure still holds for the current order,
+  # and is sent for it. An autonomous radiologist can confirm any change, and a regulator that of the
+  # patient.
+  exam @0 :UInt64 $means(exam);
+  revision @1 :UInt32;
+  # The exam's `revision` as it was shown. Required.
 }
 
 struct ResendReport {
@@ -1110,7 +1140,7 @@ struct AckChange {
   procedure @3 :Text;
   # As in ExamCard; at most `details`.
   revision @4 :UInt32;
-  # As in Accept.
+  # As in Accept. 0: the revision after the oldest unacknowledged change, or that of the reader's offer.
 }
 
 enum ReportKind {
@@ -1192,6 +1222,8 @@ enum TaskKind {
   # An AI result may be this exam's, or the author of its report has not seen it.
   unreadAnswer @32;
   # A colleague's review or opinion on a signed exam has not been read.
+  unconfirmedSide @33;
+  # A queued or forwarded text names only the side opposite to the order's.
 }
 
 struct CloseTask {
@@ -1200,13 +1232,16 @@ struct CloseTask {
   reason @2 :Text;
   # How it was done.
   revision @3 :UInt32;
-  # As in Accept, for reviewChange, ackChange and `samePatient`.
+  # As in Accept, for reviewChange, ackChange and `samePatient`. 0: the revision when the task opened.
   samePatient @4 :Bool;
   # For the task `identity`, from level 12 on: the exam takes the identity that its warning names.
   # Otherwise it keeps its patient.
   seen @5 :UInt64;
-  # For `unread_answer`: the exam's `result_index` as it was shown. A newer answer keeps its task. 0: all.
-  # For `critical_result`: as in TellResult.
+  # For `unread_answer`: the exam's `result_index` as it was shown. A newer answer keeps its task.
+  # 0: from level 13 on, the answers that existed when the task opened.
+  # For `critical_result`, and from level 13 on for `call_hospital` and `phone_preliminary`: as in TellResult.
+  # For a task that has a `newest_item`: at least that value, or the command is refused with `task_has_new_item`.
+  # Closing `call_technologist` is a RecordCall without `through`.
 }
 
 struct LinkOrder {
@@ -1333,6 +1368,8 @@ struct FileReport {
   # `sign`, `preliminary` or `reviseReport`, as it was sent.
   revision @3 :UInt16;
   # The length of the directory's `former` when the report was written.
+  images @4 :UInt32;
+  # How many images the exam had then, in the entry node's copy; 0: not known.
 }
 
 struct SetAway {
@@ -1532,7 +1569,8 @@ struct ReadMessages {
   # From level 9 on: marks the exam's messages to the sender's role as read.
   exam @0 :UInt64 $means(exam);
   through @1 :UInt64;
-  # The id of the newest message that was shown. 0: all.
+  # The id of the newest message that was shown. 0: from level 13 on, only the oldest unread one, unless
+  # another was unread when it came. If one is left, the reply is `ok` with the reason `newer_item`.
 }
 
 enum StudyState {
@@ -1800,7 +1838,7 @@ struct ClearRefusedOrders {
   subject @1 :UInt64;
   # 0: any.
   through @2 :UInt64;
-  # Refusals after this log index stay.
+  # Refusals after this log index stay. Required of a person from level 13 on.
 }
 
 struct BatchLookup {
@@ -2223,6 +2261,8 @@ enum EventKind {
   waitDeferred @114;
   reportReturned @115;
   criticalRaised @116;
+  reportOutdated @117;
+  reportConfirmed @118;
 }
 
 struct Event {

@@ -13,6 +13,8 @@
 
 namespace vigie {
 
+enum class Side : std::uint8_t;
+
 // The numbers of these enumerations are stable on disk and on the wire.
 
 enum class Impact : std::uint8_t {
@@ -66,6 +68,7 @@ struct Assessment {
   HazardTopics lifted_hazards = {};  ///< the order no longer has any of these
   bool sets_vital_cue = false;       ///< the order had another cue before
   VitalCue vital_cue = VitalCue::none;
+  Side question_side = {};  ///< left or right, if the clinical question names only that one
 
   /// Keeps the higher impact, with its concerns.
   constexpr void add(const Assessment& other) {
@@ -75,6 +78,7 @@ struct Assessment {
     lifted_hazards = lifted_hazards | other.lifted_hazards;
     sets_vital_cue = sets_vital_cue || other.sets_vital_cue;
     if (other.sets_vital_cue) vital_cue = other.vital_cue;
+    if (other.question_side != Side{}) question_side = other.question_side;
     if (other.impact > impact) {
       impact = other.impact;
       concerns = {};

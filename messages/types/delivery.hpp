@@ -12,17 +12,18 @@
 namespace vigie {
 
 enum class DeliveryKind : std::uint8_t {
-  report,           ///< a signed version, which may be a withdrawal
-  ending,           ///< the exam was refused or cancelled
-  preliminary,      ///< from level 10 on
-  protocol,         ///< from level 11 on, like the next two
-  not_cancelled,    ///< a cancellation came too late
-  chart_withdrawal  ///< withdraws the report from a FormerChart
+  report,            ///< a signed version, which may be a withdrawal
+  ending,            ///< the exam was refused or cancelled
+  preliminary,       ///< from level 10 on
+  protocol,          ///< from level 11 on, like the next two
+  not_cancelled,     ///< a cancellation came too late
+  chart_withdrawal,  ///< withdraws the report from a FormerChart
+  recall             ///< from level 13 on: the report was written for another side or procedure
 };
 
 // A message that is not a signed version has a reserved number. That of an ending is 0.
 inline constexpr ReportVersion preliminary_version{0xffff}, protocol_message{0xfffe},
-    not_cancelled_message{0xfffd};
+    not_cancelled_message{0xfffd}, recall_message{0xfffc};
 constexpr ReportVersion chart_withdrawal_message(std::uint8_t chart) {
   return {static_cast<std::uint16_t>(0xff00 + chart)};
 }
@@ -32,6 +33,7 @@ constexpr DeliveryKind delivery_kind(ReportVersion version) {
   if (version < chart_withdrawal_message(0)) return DeliveryKind::report;
   if (version == preliminary_version) return DeliveryKind::preliminary;
   if (version == protocol_message) return DeliveryKind::protocol;
+  if (version == recall_message) return DeliveryKind::recall;
   return version == not_cancelled_message ? DeliveryKind::not_cancelled
                                           : DeliveryKind::chart_withdrawal;
 }
@@ -64,6 +66,8 @@ struct Delivery {
   DeliveryKind kind() const { return delivery_kind(version); }
   /// It is not the exam's result, and has timeouts and tasks of its own.
   bool is_notice() const { return kind() >= DeliveryKind::protocol; }
+  /// It tells the hospital not to use a report that it may have.
+  bool is_retraction() const { return kind() >= DeliveryKind::chart_withdrawal; }
   bool has_report() const {
     return kind() == DeliveryKind::report || kind() == DeliveryKind::preliminary;
   }

@@ -158,6 +158,33 @@ enum class ReportKind : std::uint8_t {
 constexpr bool is_version(ReportKind kind) {
   return kind == ReportKind::final_ || kind >= ReportKind::addendum;
 }
+/// The order, as far as a text depends on it. A change that leaves the examination the same, such
+/// as a merge of the patient's records or another code, leaves these values as they were (T73).
+struct OrderBasis {
+  PatientKey patient;  ///< identifies the person; it is not always their current key
+  Side side = Side::none;
+  Modality modality = Modality::unknown;
+  std::string procedure;
+  Region region = Region::unknown;  ///< only if the region changed and the procedure did not
+  std::uint16_t doubts = 0;         ///< messages that question these values without changing them
+  Concerns unknown = {};            ///< attributes that differ, and whose values were not recorded
+  Side question_side = Side::none;  ///< if the order states no side, and its question names one
+  bool operator==(const OrderBasis&) const = default;
+};
+
+/// What a text was written for.
+struct Basis {
+  bool is_set = false;       ///< false for a text of a room below level 13
+  bool is_inferred = false;  ///< the text is from below level 13, and got its basis later
+  OrderBasis order = {};
+  std::uint32_t images = 0;      ///< 0: their number was not known
+  Set<Region> handed_over = {};  ///< the regions that colleagues were reading
+  bool operator==(const Basis&) const = default;
+};
+
+/// How a local room sent a signed text.
+enum class LocalSending : std::uint8_t { none, preliminary, final_ };
+
 /// A report text. `late` ones are kept beside the exam until a reader settles them (T16b).
 struct Report {
   ReportId id;            ///< made by the reader's client: signing twice is one report
@@ -172,6 +199,11 @@ struct Report {
   std::string text;
   std::string critical = {};   ///< coded finding that the hospital must acknowledge; empty: none
   std::uint16_t revision = 0;  ///< Directory::revision() when it was signed
+  // From level 13 on.
+  Basis basis = {};
+  LocalSending sent_locally = LocalSending::none;
+  bool is_recalled = false;  ///< it is outdated, and the ledger has told the hospital so
+  bool is_partial = false;   ///< its messages say that more images have arrived since
   bool operator==(const Report&) const = default;
 };
 
@@ -191,13 +223,16 @@ enum class TaskKind : std::uint8_t {
 #include "messages/types/tasks.inc"
 #undef TASK
 };
-inline constexpr int task_kind_count = 33;
+inline constexpr int task_kind_count = 34;
 /// Open until somebody of its owner's role (owner_of()), or what it waited for, closes it; past
 /// `due` it rings at the duty head's, once.
 struct Task {
   TaskKind kind = TaskKind::none;
   bool is_overdue = false;
   FedTime since, due;
+  // From level 13 on (T76).
+  LogIndex opened = {};
+  LogIndex newest_item = {};  ///< 0: it has only the item that opened it
   bool operator==(const Task&) const = default;
 };
 
@@ -306,6 +341,38 @@ struct CriticalMark {
   std::uint32_t revision = 0;  ///< of the request; 0: the text was written for an earlier one
   bool is_settled = false;     ///< without ExamFlag::critical, all marks are settled
   bool operator==(const CriticalMark&) const = default;
+};
+
+/// The order from one revision on.
+struct OrderRevision {
+  std::uint32_t revision = 0;  ///< Stops::revision()
+  OrderBasis order;
+  bool operator==(const OrderRevision&) const = default;
+};
+
+/// A result that a cut-off centre has sent by itself, so that no delivery row records it (T74).
+struct UnlistedResult {
+  bool is_set = false;
+  OrderBasis order = {};
+  bool is_in_former_chart = false;  ///< the patient has got another number since
+  bool operator==(const UnlistedResult&) const = default;
+};
+
+/// The order that a reader has last accepted, acknowledged or written for.
+struct ShownOrder {
+  PersonId reader;
+  OrderBasis order;
+  bool operator==(const ShownOrder&) const = default;
+};
+
+/// The revisions for which a command stands if it states none (T76). Each is 0 while it is unset.
+struct KnownRevisions {
+  std::uint32_t claimed = 0;           ///< when the regulator claimed the exam
+  std::uint32_t first_unreviewed = 0;  ///< after the oldest change that awaits its review
+  std::uint32_t first_unacked = 0;     ///< after the oldest change that awaits its acknowledgement
+  std::uint32_t last_stop = 0;         ///< after the newest stop; late text is no stop
+  std::uint32_t offered = 0;           ///< on the card of its reader's offer
+  bool operator==(const KnownRevisions&) const = default;
 };
 
 /// A reader who was considered, with the terms of his score (lower total is better).
@@ -460,6 +527,13 @@ struct Exam {
   bool has_only_similar_twins = false;  ///< its task phoned_before is for a mere resemblance
   /// Of the reading that its move from a local room interrupted, until that reading ends (T39).
   Epoch interrupted_epoch;
+  // From level 13 on.
+  std::vector<OrderRevision> orders = {};  ///< the newest last; empty until the order first changes
+  std::vector<ShownOrder> shown = {};      ///< a reader without an item was shown the first order
+  KnownRevisions revisions = {};
+  bool was_result_phoned = false;
+  UnlistedResult unlisted_result = {};
+  std::uint32_t images_at_acceptance = 0;  ///< 0: not known
   bool operator==(const Exam&) const = default;
 };
 

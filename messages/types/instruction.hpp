@@ -48,7 +48,8 @@ struct Instruction {
   ReceivedVia via = ReceivedVia::nothing;
   PersonId received_by = {};  ///< for a call, the caller
   FedTime received_at = {};
-  std::string told = {};  ///< for a call, who answered
+  std::string told = {};         ///< for a call, who answered
+  bool follows_pending = false;  ///< another was pending when it was issued. From level 13 on.
 
   bool is_pending() const { return via == ReceivedVia::nothing; }
   bool operator==(const Instruction&) const = default;

@@ -33,3 +33,4 @@ TASK(unsent_revision, reader)       // a supervised reader's addendum or correct
 TASK(wrong_chart, regulator)        // a withdrawal has not reached a former patient's chart: phone (T52)
 TASK(ai_result, regulator)          // an AI result may be this exam's, or its report's author has not seen it (A4)
 TASK(unread_answer, reader)         // a colleague's review or opinion on a signed exam has not been read (T62)
+TASK(unconfirmed_side, reader)      // a text that names only the other side went out without its read-back (T77)

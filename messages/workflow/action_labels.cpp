@@ -73,6 +73,12 @@ constexpr Label action_label_rows[] = {
      "The exam of {0} takes the identity that the hospital gives, with its allergies. The report "
      "goes to that chart."},
     {Group::field, "regulator_same_patient_reason", "Vérifié comment", "How you checked"},
+    {Group::action, "confirm_report", "Confirmer le compte rendu", "Confirm the report"},
+    {Group::effect, "regulator_confirm_report",
+     "Le compte rendu a été rédigé sous une autre identité. Il part tel quel dans le dossier de "
+     "{0} : vérifiez d'abord que les images sont bien les siennes.",
+     "The report was written under another identity. It goes unchanged to the chart of {0}: first "
+     "check that the images are that patient's."},
     {Group::action, "record_call", "Noter l'appel", "Record the call"},
     {Group::action, "ack_instructions", "Confirmer la consigne", "Confirm the instruction"},
     {Group::action, "defer_wait", "Reporter l'alerte", "Defer the alert"},
@@ -153,6 +159,12 @@ constexpr Label action_label_rows[] = {
     {Group::effect, "duty_resend_report",
      "Ce que l'hôpital n'a pas reçu lui est renvoyé ; s'il a tout reçu, la dernière version.",
      "What the hospital has not received is sent again; if it has everything, the newest version."},
+    {Group::effect, "duty_confirm_report",
+     "Le compte rendu a été rédigé pour une autre demande. Il part tel quel pour {0}, avec "
+     "l'examen "
+     "et le côté actuels.",
+     "The report was written for another order. It is sent unchanged for {0}, with the current "
+     "procedure and side."},
     {Group::action, "reopen", "Rouvrir", "Reopen"},
     {Group::effect, "duty_reopen",
      "L'examen clos redevient signé : son auteur peut compléter ou rectifier le compte rendu.",
@@ -215,6 +227,12 @@ constexpr Label action_label_rows[] = {
     {Group::effect, "reader_release",
      "L'examen retourne à la file, un autre le lit. Votre texte reste dans vos brouillons.",
      "The exam returns to the queue for another reader. Your text stays in your drafts."},
+    {Group::effect, "reader_confirm_report",
+     "Le compte rendu part tel quel pour {0}, avec l'examen et le côté actuels. S'il ne leur "
+     "correspond pas, rectifiez-le ou retirez-le.",
+     "The report is sent unchanged for {0}, with the current procedure and side. If it does not "
+     "fit "
+     "them, correct it or withdraw it."},
     {Group::action, "suspend", "Mettre de côté", "Set aside"},
     {Group::action, "reader_grant_cancel", "Accepter l'annulation", "Accept the cancellation"},
     {Group::action, "reader_refuse_cancel", "Refuser l'annulation", "Refuse the cancellation"},

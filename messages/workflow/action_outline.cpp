@@ -52,6 +52,10 @@ bool has_pending_instruction(const Situation& s) {
                             &replies::InstructionRow::receipt) > 0;
 }
 
+bool has_text_to_confirm(const Situation& s) {
+  return s.checked(replies::ActionName::confirm_report) != nullptr;
+}
+
 bool has_wait(const Situation& s) { return !s.exam.waits.empty(); }
 
 /// Before the final report, only the author of a signed region can revise (T59).
@@ -121,6 +125,7 @@ std::vector<Outline> outlines() {
         {by(reader), in_hand | reported},
         {by(requester), reported}}},
       {A::revise_report, {{by(reader), open | reported}, {by(head), reported}}, has_text_to_revise},
+      {A::confirm_report, {{by(reader, regulator, head), open | reported}}, has_text_to_confirm},
       {A::claim, {{by(regulator, assistant), before_protocol}}},
       {A::release_claim, {{by(regulator, assistant), in(in_regulation)}}},
       {A::ask_info, {{by(regulator, assistant), in(in_regulation)}}},
@@ -207,8 +212,9 @@ bool is_likely(replies::ActionName action, const Situation& s) {
 std::vector<std::string> allowed_commands(Situation s, Set<Role> roles) {
   using enum replies::ActionName;
   constexpr replies::ActionName unlisted[] = {
-      unlink_study, join_exams,  other_patient,    reopen,      close_task, adopt_late,  keep_late,
-      read_here,    record_dose, ack_instructions, record_call, defer_wait, same_patient};
+      unlink_study, join_exams, other_patient, reopen,        close_task,
+      adopt_late,   keep_late,  read_here,     record_dose,   ack_instructions,
+      record_call,  defer_wait, same_patient,  confirm_report};
   std::set<CommandNumber> commands;
   for (int number = 1; number < role_count; ++number) {
     s.role = static_cast<Role>(number);

@@ -95,8 +95,14 @@ Json shown_result(const Situation& s) {
 }
 Json shown_for_tasks(const Situation& s) {
   Json shown = shown_revision(s);
-  if (s.exam.has(TaskKind::unread_answer) || s.exam.has(TaskKind::critical_result))
-    shown.update(shown_result(s));
+  for (const TaskKind task : {TaskKind::unread_answer, TaskKind::critical_result,
+                              TaskKind::call_hospital, TaskKind::phone_preliminary}) {
+    if (s.exam.has(task)) shown.update(shown_result(s));
+  }
+  for (const replies::TaskRow& task : s.exam.tasks) {
+    if (task.newest_item.value > shown.value("seen", std::uint64_t{0}))
+      shown["seen"] = task.newest_item.value;
+  }
   return shown;
 }
 Json shown_protocol(const Situation& s) { return {{"version", s.details->protocol_version}}; }
@@ -271,6 +277,10 @@ std::vector<ActionDefinition> action_rows() {
                 "une rectification que l'hôpital doit accuser", "correction"},
                {"rectifier-non-critique N TEXTE",
                 "une rectification qui retire la mention critique", "unmarked"}}},
+    {.name = A::confirm_report, .command = C::confirm_report,
+     .shown = shown_revision, .is_dangerous = true,
+     .console = {{"valider", "N",
+                  "le compte rendu suspendu vaut pour la demande modifiée, et part à l'hôpital"}}},
 
     // The ordinary course of an exam.
     {.name = A::claim, .command = C::claim,
@@ -323,7 +333,7 @@ std::vector<ActionDefinition> action_rows() {
                {"preliminaire-critique [CODE] TEXTE",
                 "un préliminaire que l'hôpital doit accuser", "critical"}}},
     {.name = A::sign, .command = C::sign, .shown = shown_revision, .fields = {report},
-     .steps = {{"signer TEXTE", "le compte rendu final"},
+     .steps = {{"signer TEXTE", "le compte rendu final ; signer --examen N TEXTE nomme son examen"},
                {"critique [CODE] TEXTE",
                 "le compte rendu final, que l'hôpital doit accuser ; "
                 "CODE : AVC, EP, HSA, I60.9...", "critical"},
@@ -335,6 +345,9 @@ std::vector<ActionDefinition> action_rows() {
                 "countersign_critical"},
                {"contresigner-non-critique [TEXTE]",
                 "contresigner, en retirant la mention critique", "countersign_unmarked"},
+               {"confirmer-cote N",
+                "pour un programme : envoyer le texte retenu, qui ne cite que le côté opposé",
+                "side"},
                {"tardif N TEXTE", "d'un examen qui était à vous et ne l'est plus", "late"}}},
     {.name = A::adopt_late, .command = C::settle_late,
      .fixed = {{"adopt", true}}, .fields = {choice("report", late_reports)},

@@ -127,6 +127,7 @@ Alert duty_event_alert(const Event& event) {
     case EventKind::child_read:
       return is_second_reading(event) ? Alert::chime : Alert::none;
     case EventKind::critical_raised:  // the regulators phone it
+    case EventKind::report_outdated:  // its task escalates
     case EventKind::exam_copied:
       return Alert::notice;
     case EventKind::report_late:
@@ -168,6 +169,7 @@ Alert regulation_event_alert(const Event& event) {
     case EventKind::request_amended:
       return event.text == critical_analyte_text ? Alert::chime : Alert::notice;
     case EventKind::info_overdue:
+    case EventKind::report_outdated:
       return Alert::notice;
     default:
       return Alert::none;
@@ -178,7 +180,8 @@ Alert regulation_event_alert(const Event& event) {
 Alert reader_event_alert(const Event& event) {
   switch (event.kind) {
     case EventKind::read_offered:
-    case EventKind::read_accepted:  // it matters when the exam is assigned without an offer
+    case EventKind::read_accepted:    // it matters when the exam is assigned without an offer
+    case EventKind::report_outdated:  // the hospital has no usable report until the reader acts
       return alarm_if_p0(event.urgency, Alert::ring);
     case EventKind::set_aside_asked:
       return Alert::alarm;
@@ -194,7 +197,7 @@ Alert reader_event_alert(const Event& event) {
     case EventKind::study_unlinked:
     case EventKind::report_returned:
     case EventKind::critical_raised:
-    case EventKind::task_opened:  // only ai_result and unread_answer
+    case EventKind::task_opened:  // only those of a reader's own text, such as unread_answer
       return Alert::chime;
     case EventKind::images_added:  // an open viewer does not show them until it is reloaded
       return is_in_hand(event.state) ? Alert::chime : Alert::notice;
@@ -218,6 +221,8 @@ Alert requester_event_alert(const Event& event) {
     case EventKind::report_preliminary:
     case EventKind::report_validated:
     case EventKind::report_revised:
+    case EventKind::report_outdated:
+    case EventKind::report_confirmed:
     case EventKind::read_twice:
     case EventKind::critical_raised:
       return Alert::chime;
@@ -384,7 +389,9 @@ Alert task_alert(TaskKind task, Urgency urgency, bool is_overdue, Role role) {
 Alert task_alert(const replies::TaskRow& task, Urgency urgency, Role role) {
   if (task.task == TaskKind::none) return Alert::notice;
   if (task.owner == Role::reader && audience_of(role) == Audience::regulation) return Alert::none;
-  if (task.task == TaskKind::unread_answer && task.owner == role) return Alert::chime;
+  const bool questions_report =
+      task.task == TaskKind::unread_answer || task.task == TaskKind::unconfirmed_side;
+  if (questions_report && task.owner == role) return Alert::chime;
   const Alert alert = task_alert(task.task, urgency, task.overdue, role);
   if (task.only_similar) return std::min(alert, Alert::chime);
   // The patient may be on the table, so one chime is not enough.

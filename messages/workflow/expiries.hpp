@@ -1,4 +1,4 @@
-// The one list of everything that ends (T73). A node computes it; the problems, `vigie expiries`,
+// The one list of everything that ends (T80). A node computes it; the problems, `vigie expiries`,
 // the administrator's screen and each owner's warning show its rows.
 #pragma once
 

@@ -77,6 +77,8 @@ constexpr std::pair<EventKind, std::string_view> english_events[] = {
     {EventKind::report_opened, "report opened by the hospital"},
     {EventKind::text_received, "new information from the hospital"},
     {EventKind::report_held, "text stored, NOT SENT"},
+    {EventKind::report_outdated, "REPORT SUSPENDED, the order has changed"},
+    {EventKind::report_confirmed, "report confirmed for the changed order"},
     {EventKind::resend_asked, "resend requested"}};
 
 const Label* find_label(Group group, std::string_view name) {

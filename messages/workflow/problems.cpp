@@ -217,7 +217,9 @@ struct ProblemSearch {
 
   void check_delivery(const replies::DeliveryIncident& row, const std::string& centre) {
     const bool is_result = row.version || row.preliminary;
-    if (!is_result && row.kind != replies::MessageKind::chart_withdrawal) return;
+    const bool is_retraction = row.kind == replies::MessageKind::chart_withdrawal ||
+                               row.kind == replies::MessageKind::recall;
+    if (!is_result && !is_retraction) return;
     const bool is_unsent = row.reason == replies::DeliveryProblem::centre_out_of_service;
     add_report(row, is_result, centre, is_unsent ? ": " + row.owner + " is out of service" : "");
   }

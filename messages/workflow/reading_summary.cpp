@@ -9,6 +9,7 @@
 #include "messages/workflow/exam_name.hpp"
 #include "messages/workflow/labels.hpp"
 #include "messages/workflow/order_view.hpp"
+#include "messages/workflow/report_view.hpp"
 #include "messages/workflow/risks.hpp"
 
 namespace vigie::presentation {
@@ -97,6 +98,11 @@ class ReadingSummary {
     for (const replies::ReportRow& one : exam.reports) {
       add("Draft by " + one.drafted_by.value_or(""), one.draft);
       add_text(listed({named(Group::report, report_standing(exam, one)), one.author}), one);
+      if (one.misses_change) add("WARNING", outdated_warning(one, english));
+      if (one.images_read != 0) add("WARNING", unread_images_warning(one.images_read, english));
+    }
+    for (const replies::RegionRow& one : exam.regions) {
+      if (one.misses_change) add_text(listed({"LEFT OUT OF THE REPORT", one.author}), one);
     }
     if (!exam.critical_result) return;
     add("CRITICAL RESULT", exam.critical_result->finding);

@@ -11,6 +11,7 @@
 #include "messages/hl7/text/spelling.hpp"
 #include "messages/support/text.hpp"
 #include "messages/workflow/labels.hpp"
+#include "messages/workflow/side_check.hpp"
 
 namespace vigie::presentation {
 namespace {
@@ -103,6 +104,7 @@ Result<ReportReview> review_report(const ReportFile& file, std::string_view type
   const auto read = hl7::read_back(file.sealed, file.side, typed);
   if (!read) return read.error();
   ReportReview out{read->text, read->unfilled_fields};
+  out.token = confirmation_token(file.side, typed);
   const auto ask = [&out](std::string_view code, const auto&... parts) {
     out.questions.push_back({code, support::bilingual(parts...)});
   };
@@ -119,7 +121,7 @@ Result<ReportReview> review_report(const ReportFile& file, std::string_view type
   const std::string text = hl7::spelled(typed, hl7::Repertoire::unicode);
   const support::Bilingual passages = conflicting_passages(text);
   if (read->names_only_opposite_side) {
-    ask("opposite_side",
+    ask(opposite_side,
         "the request is for the {0} SIDE, and the findings or the conclusion name only the "
         "other{2}",
         "l'examen est demandé CÔTÉ {1}, et les résultats ou la conclusion ne citent que l'autre "

@@ -1,5 +1,5 @@
 // The questions that the board, the console and the libraries ask before a text is signed. The
-// author can confirm each of them: none prevents a signature.
+// author can confirm each of them. Only `opposite_side` must be confirmed (side_check.hpp).
 #pragma once
 
 #include <string>
@@ -36,7 +36,10 @@ struct ReportReview {
   std::string text;  ///< as the hospital will decode it
   std::vector<std::string> unfilled_fields;
   std::vector<ReviewQuestion> questions = {};
+  std::uint64_t token = 0;  ///< for SideCheck::confirmed, once the questions are confirmed
 };
+
+inline constexpr std::string_view opposite_side = "opposite_side";
 
 /// Asked of every correction or countersignature of a critical text. Leave it out if the new text
 /// is marked too.

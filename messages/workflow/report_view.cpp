@@ -89,9 +89,32 @@ std::string message_name(const replies::DeliveryRow& row, Language language) {
   return label(Group::delivery, row.kind ? name_of(*row.kind) : older, language);
 }
 
+std::string outdated_warning(const replies::ReportRow& report, Language language) {
+  const auto named = [&](const char* code, const std::string& values) {
+    return values.empty() ? "" : label(Group::code, code, language) + ' ' + values;
+  };
+  std::vector<std::string> changes;
+  for (const Concern one : report.outdated_by)
+    changes.push_back(label(Group::concern, name_of(one), language));
+  const std::string side =
+      report.written_side ? label(Group::side, name_of(*report.written_side), language) : "";
+  const std::string details = support::join_filled(
+      {named("written_for", support::join_filled({report.written_for, side}, ", ")),
+       named("outdated_by", support::join_filled(std::move(changes), ", "))},
+      " ; ");
+  return label(Group::code, "misses_change", language) +
+         (details.empty() ? "" : " (" + details + ')');
+}
+
+std::string unread_images_warning(std::uint32_t images_read, Language language) {
+  return label(Group::code, "images_read", language) +
+         (language == Language::french ? " : " : ": ") + std::to_string(images_read);
+}
+
 std::string unsent_text_reason(Reason reason, Language language) {
   if (reason.why == Why::awaits_review || reason.why == Why::reviewed_text_changed ||
-      reason.why == Why::cannot_countersign)
+      reason.why == Why::cannot_countersign || reason.why == Why::side_unconfirmed ||
+      reason.why == Why::withdrawal_needs_senior)
     return text_of(reason, language);
   if (reason.why == Why::kept_preliminary)
     return text_of(reason, language) + ". " + label(Group::code, "sign_again", language);

@@ -26,4 +26,8 @@ std::string unsent_text_reason(Reason reason, Language language);
 /// What a reviewer has changed in the draft that they countersigned.
 std::vector<replies::ReportChange> draft_changes(const replies::ReportRow& report);
 
+/// For a row with `misses_change`, and for one with `images_read`.
+std::string outdated_warning(const replies::ReportRow& report, Language language);
+std::string unread_images_warning(std::uint32_t images_read, Language language);
+
 }  // namespace vigie::presentation

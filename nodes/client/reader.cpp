@@ -107,10 +107,27 @@ Outcome send_text(ReaderLink& link, AssignmentRecord& record, Report report, Mil
   return change;
 }
 
+/// Adds what the author has confirmed. The node checks that the token is this text's.
+template <class Text>
+Text with_read_back(Text text, const SignOptions& options) {
+  if (!options.confirmed || options.confirmed->exam != text.exam) return text;
+  text.side_check.confirmed = options.confirmed->token;
+  if constexpr (requires { text.seen; }) text.seen = options.confirmed->seen;
+  return text;
+}
+
 Sign signature_of(ExamId exam, std::string text, std::string critical, const SignOptions& options) {
-  Sign sign{exam, {}, {}, std::move(text), std::move(critical)};
-  if (options.confirmed && options.confirmed->exam == exam) sign.seen = options.confirmed->seen;
-  return sign;
+  return with_read_back(Sign{exam, {}, {}, std::move(text), std::move(critical)}, options);
+}
+
+/// For a command about a signed exam, which has no assignment to lose.
+Outcome outcome_of(const Answer& answer) {
+  Outcome outcome = outcome_of(answer, {});
+  outcome.why = answer.reason.why;
+  if (outcome.kind != Outcome::taken_away) return outcome;
+  outcome.kind = Outcome::refused;
+  outcome.message = text_of(Error{answer.code, answer.text, answer.reason}, Language::english);
+  return outcome;
 }
 
 }  // namespace
@@ -183,14 +200,23 @@ Outcome Assignment::countersign(const Draft& draft, std::string text, std::strin
   return send_text(*link_, *record_, std::move(sign), options.timeout);
 }
 
+Outcome Assignment::approve(const Draft& draft, const SignOptions& options) {
+  return countersign(draft, draft.text, draft.critical, options);
+}
+
 Outcome Assignment::sign(std::string text, std::string critical, const SignOptions& options) {
   Sign sign = signature_of(request().exam, std::move(text), std::move(critical), options);
   return send_text(*link_, *record_, std::move(sign), options.timeout);
 }
 
 Outcome Assignment::send_preliminary(std::string text, std::string critical, Millis timeout) {
-  return send_text(*link_, *record_, Preliminary{{}, {}, {}, std::move(text), std::move(critical)},
-                   timeout);
+  return send_preliminary(std::move(text), std::move(critical), SignOptions{{}, timeout});
+}
+
+Outcome Assignment::send_preliminary(std::string text, std::string critical,
+                                     const SignOptions& options) {
+  Preliminary report{request().exam, {}, {}, std::move(text), std::move(critical)};
+  return send_text(*link_, *record_, with_read_back(std::move(report), options), options.timeout);
 }
 
 bool Assignment::wait_for_review(Millis timeout) {
@@ -248,6 +274,19 @@ Result<Event> Reader::next_event(Millis timeout) {
   const auto notice = next_notice(timeout);
   if (!notice) return notice.error();
   return notice->event;
+}
+
+Outcome Reader::confirm_report(const Details& shown, Millis timeout) {
+  const Answer answer = send(ConfirmReport{shown.id, shown.revision}, timeout);
+  if (answer.code != Errc::timeout) return outcome_of(answer);
+  return {Outcome::queued, "no centre answers, so the report is not confirmed yet", answer.code};
+}
+
+Outcome Reader::revise(const Details& shown, ReportKind kind, std::string text,
+                       std::string critical, const SignOptions& options) {
+  ReviseReport revision{shown.id, ReportId{draw_id()}, kind, std::move(text), std::move(critical)};
+  revision.revision = shown.revision;
+  return outcome_of(send(with_read_back(std::move(revision), options), options.timeout));
 }
 
 ReaderState Reader::state() const {

@@ -36,7 +36,8 @@ struct [[nodiscard]] Outcome {
     awaits_review,
     /// The exam is no longer this reader's. The room keeps a signed text as a late report.
     taken_away,
-    /// Nothing was done; `code` and `message` say why.
+    /// Nothing was sent; `code`, `why` and `message` say why. After Why::side_unconfirmed, correct
+    /// the text, or sign it again with its confirmed read-back.
     refused,
     /// Only with a timeout: the text is only on this workstation. Phone the hospital. The library
     /// goes on sending it, and a Notice gives the answer.
@@ -63,9 +64,14 @@ struct Details {
   std::string json;                ///< the reply to QueryKind::exam
   std::string original_json = {};  ///< of a further reading, the same for the original exam
   std::optional<Draft> draft = {};
+  ExamId id = {};
+  std::uint32_t revision = 0;  ///< of the order that `summary` shows
+  /// A signed text that was written for another patient, side or procedure. The hospital is not
+  /// sent it until it is confirmed or corrected.
+  std::string outdated_text = {};
 };
 
-/// Show it before a signature. No question prevents one.
+/// Show it before a signature. A text with the question `opposite_side` is not sent without it.
 struct ReadBack {
   struct Question {
     std::string code;  ///< `not_checked` if the read-back has failed
@@ -74,7 +80,8 @@ struct ReadBack {
   ExamId exam;
   std::string text;  ///< as the hospital will decode it
   std::vector<Question> questions;
-  LogIndex seen = {};  ///< for ReviseReport::seen
+  LogIndex seen = {};       ///< for ReviseReport::seen
+  std::uint64_t token = 0;  ///< for SideCheck::confirmed; it covers only this very text and side
 };
 
 struct ReadBackOptions {
@@ -85,8 +92,8 @@ struct ReadBackOptions {
 };
 
 struct SignOptions {
-  /// The read-back that the radiologist has confirmed. Without it, a colleague's answer counts as
-  /// unread and opens a task.
+  /// The read-back of this very text, which the radiologist has confirmed. Without it, a text that
+  /// names only the other side is refused, and a colleague's answer counts as unread.
   std::optional<ReadBack> confirmed = {};
   Millis timeout = no_timeout;  ///< then the outcome is `queued`
 };
@@ -131,11 +138,15 @@ class Assignment {
   /// changed, the outcome is `refused`: show the details again.
   Outcome countersign(const Draft& draft, std::string text, std::string critical,
                       const SignOptions& options = {});
-  /// On a review, the text is only an answer to the author. The same text twice is signed once.
+  /// Countersigns the draft unchanged, with its critical mark.
+  Outcome approve(const Draft& draft, const SignOptions& options = {});
+  /// On a review, the text is only an answer to the author, and approves nothing. The same text
+  /// twice is signed once.
   /// @param critical The code of a critical finding; empty: none.
   Outcome sign(std::string text, std::string critical = {}, const SignOptions& options = {});
   Outcome send_preliminary(std::string text, std::string critical = {},
                            Millis timeout = no_timeout);
+  Outcome send_preliminary(std::string text, std::string critical, const SignOptions& options);
   /// Returns once it is worth signing again, or another exam is offered.
   /// @return false: the timeout has passed.
   bool wait_for_review(Millis timeout = no_timeout);
@@ -186,6 +197,15 @@ class Reader {
   Result<Details> details(ExamId exam, Millis timeout = 10_s) const;
   ReadBack read_back(ExamId exam, const std::string& text,
                      const ReadBackOptions& options = {}) const;
+  /// The reader's exams that have an `outdated_text`. Ask at the start, and after the notice
+  /// ReportOutdated.
+  Result<std::vector<Details>> outdated_reports(Millis timeout = 10_s) const;
+  /// The outdated text holds for the order that `shown` has, and is sent for it. If the order has
+  /// changed again, the outcome is `refused`: show the details again.
+  Outcome confirm_report(const Details& shown, Millis timeout = no_timeout);
+  /// An addendum, a correction or a withdrawal, for the order that `shown` has.
+  Outcome revise(const Details& shown, ReportKind kind, std::string text, std::string critical = {},
+                 const SignOptions& options = {});
   ReaderState state() const;
   /// How long the held exam is sure to go to no other reader.
   Millis lease_left() const;

@@ -1,6 +1,7 @@
 // What a Reader shows of an exam, and asks before a signature. The board runs the same functions.
 #include <utility>
 
+#include "messages/support/text.hpp"
 #include "messages/workflow/reading_summary.hpp"
 #include "messages/workflow/report_review.hpp"
 #include "nodes/client/reader.hpp"
@@ -16,7 +17,7 @@ struct FetchedExam {
 
 Result<FetchedExam> fetch_exam(ReaderLink& link, const std::string& number, Millis timeout) {
   auto held = link.lock();
-  const auto json = link.query_exam(held, number, timeout);
+  const auto json = link.query(held, QueryKind::exam, number, timeout);
   if (!json) return json.error();
   auto exam = replies::parse<replies::ExamDetail>(*json);
   if (!exam || exam->withheld) return Error{Errc::unauthorised, "you may not see this exam"};
@@ -24,11 +25,28 @@ Result<FetchedExam> fetch_exam(ReaderLink& link, const std::string& number, Mill
   return FetchedExam{*json, std::move(*exam)};
 }
 
+/// Only the current report can be confirmed: the newest version, with those that it completes.
+std::string outdated_text_of(const replies::ExamDetail& exam) {
+  std::vector<std::string> texts;
+  for (const replies::RegionRow& region : exam.regions) {
+    if (region.misses_change) texts.push_back(region.text);
+  }
+  if (exam.outdated_report) texts = {presentation::report_file(exam).report};
+  for (const replies::ReportRow& row : exam.reports) {
+    if (row.kind == ReportKind::preliminary && row.misses_change && !is_final(exam.state))
+      texts = {row.text};
+  }
+  return support::join_filled(std::move(texts), "\n");
+}
+
 Result<Details> fetch_details(ReaderLink& link, ExamId id, Millis timeout) {
   const auto found = fetch_exam(link, std::to_string(id.value), timeout);
   if (!found) return found.error();
   const replies::ExamDetail& exam = found->exam;
   Details details{exam.exam, {}, found->json};
+  details.id = exam.id;
+  details.revision = exam.revision;
+  details.outdated_text = outdated_text_of(exam);
   std::optional<replies::ExamDetail> original;
   if (!exam.parent.empty()) {
     const auto parent = fetch_exam(link, exam.parent, timeout);
@@ -55,7 +73,7 @@ ReadBack fetch_read_back(ReaderLink& link, ExamId id, const std::string& text,
     const std::string why = text_of(review.error(), Language::english);
     return {id, text, {{"not_checked", "the text was NOT CHECKED against the exam: " + why}}};
   }
-  ReadBack result{id, review->text, {}, file.seen};
+  ReadBack result{id, review->text, {}, file.seen, review->token};
   for (const auto& [code, question] : review->questions) {
     if (code != presentation::critical_lost || options.critical.empty())
       result.questions.push_back({std::string(code), question.english});
@@ -71,6 +89,23 @@ ReadBack fetch_read_back(ReaderLink& link, ExamId id, const std::string& text,
 
 Result<Details> Reader::details(ExamId exam, Millis timeout) const {
   return fetch_details(*link_, exam, timeout);
+}
+
+Result<std::vector<Details>> Reader::outdated_reports(Millis timeout) const {
+  auto held = link_->lock();
+  const auto json = link_->query(held, QueryKind::exams, "mine", timeout);
+  held.unlock();
+  if (!json) return json.error();
+  std::vector<Details> outdated;
+  const auto mine = replies::parse<replies::ExamList>(*json);
+  if (!mine) return Error{Errc::malformed, "the list of your exams cannot be read"};
+  for (const replies::ExamRow& row : mine->exams) {
+    if (!row.outdated_report && !row.has(TaskKind::ack_change)) continue;
+    auto found = details(row.id, timeout);
+    if (!found && found.error().code == Errc::unreachable) return found.error();
+    if (found && !found->outdated_text.empty()) outdated.push_back(std::move(*found));
+  }
+  return outdated;
 }
 
 ReadBack Reader::read_back(ExamId exam, const std::string& text,

@@ -230,6 +230,7 @@ Answer ReaderLink::wait_for_answer(Lock& held, const OutgoingPtr& text, Millis t
     (void)wait(held, timeout - unanswered_text_warning, is_answered);
   }
   --text->waiting_calls;
+  text->was_queued |= !text->answer || text->answer->code == Errc::kept;
   if (text->answer) return *text->answer;
   return refuse(end_.value_or(Error{Errc::timeout, only_on_workstation}));
 }
@@ -245,10 +246,16 @@ void ReaderLink::resume_texts(Lock& held, const std::vector<Command>& commands, 
   }
 }
 
-Result<std::string> ReaderLink::query_exam(Lock& held, const std::string& number, Millis timeout) {
+Result<std::string> ReaderLink::query(Lock& held, QueryKind kind, const std::string& argument,
+                                      Millis timeout) {
   if (end_) return *end_;
   const auto result = std::make_shared<std::optional<QueryReply>>();
-  client::query_exam(*client_, number, [result](const QueryReply& reply) { *result = reply; });
+  const auto done = [result](const QueryReply& reply) { *result = reply; };
+  if (kind == QueryKind::exam) {
+    query_exam(*client_, argument, done);
+  } else {
+    client_->send_query({0, kind, argument, {}}, done);
+  }
   eventfd_write(wake_up_, 1);
   (void)wait(held, timeout, [&] { return result->has_value(); });
   const std::optional<QueryReply>& reply = *result;

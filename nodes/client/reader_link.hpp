@@ -63,7 +63,8 @@ class ReaderLink {
   /// Sends the texts of an earlier run. Their answers are notices.
   void resume_texts(Lock& lock, const std::vector<Command>& commands, Millis timeout);
   /// @return The reply's JSON.
-  Result<std::string> query_exam(Lock& lock, const std::string& number, Millis timeout);
+  Result<std::string> query(Lock& lock, QueryKind kind, const std::string& argument,
+                            Millis timeout);
   Result<void> set_mode(Lock& lock, ReaderMode mode);
   /// @param repeats Whether an exam comes again although nothing has happened to it.
   Result<std::shared_ptr<AssignmentRecord>> next_offer(Lock& lock, Millis timeout, bool repeats);

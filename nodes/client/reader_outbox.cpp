@@ -5,6 +5,7 @@
 
 #include "messages/replies/exam.hpp"
 #include "messages/types/base/holds.hpp"
+#include "messages/workflow/side_check.hpp"
 #include "nodes/client/archive_lookup.hpp"
 
 namespace vigie::client {
@@ -25,6 +26,7 @@ std::optional<Answer> recorded_answer(const replies::ExamDetail& exam, const Com
 }
 
 Command without_ids(Command command) {
+  if (SideCheck* check = presentation::side_check_of(command)) *check = {};
   if (auto* text = std::get_if<Preliminary>(&command)) text->report = {};
   if (auto* text = std::get_if<ReviseReport>(&command)) {
     text->report = {};
@@ -70,8 +72,8 @@ OutgoingPtr ReaderOutbox::add(const Command& command) {
 }
 
 OutgoingPtr ReaderOutbox::resume(const Command& command) {
-  return pending_.emplace_back(
-      std::make_shared<OutgoingText>(OutgoingText{command, OutgoingText::Stage::in_doubt}));
+  return pending_.emplace_back(std::make_shared<OutgoingText>(OutgoingText{
+      .command = command, .stage = OutgoingText::Stage::in_doubt, .was_queued = true}));
 }
 
 bool ReaderOutbox::has_signature(ExamId exam) const {
@@ -106,6 +108,13 @@ void ReaderOutbox::send(Client& client, Session& session, const OutgoingPtr& tex
   session.send(text->command, [this, text, &client, &session](const Answer& answer) {
     // Whether the text of a lost session has arrived is unknown: the next run finds out.
     if (session.state() == Session::State::lost) return;
+    // A call has returned `queued`, or an earlier run signed it, so no author can be asked (T77).
+    SideCheck& check = *presentation::side_check_of(text->command);
+    if (answer.reason.why == Why::side_unconfirmed && text->was_queued && !check.is_queued) {
+      check.is_queued = true;
+      text->stage = OutgoingText::Stage::ready;
+      return;
+    }
     text->stage = OutgoingText::Stage::in_doubt;
     text->retry_at = client.now() + stored_text_retry;
     take_answer(text, answer);

@@ -23,6 +23,7 @@ struct OutgoingText {
   Stage stage = Stage::ready;
   std::optional<Answer> answer = {};  ///< Errc::kept is followed by another
   int waiting_calls = 0;
+  bool was_queued = false;  ///< its author was told that the library goes on sending it
   BootTime retry_at = {};
   std::string exam_number = {};  ///< if it was looked up
 };

@@ -6,6 +6,7 @@
 #include "messages/codec/client_codec.hpp"
 #include "messages/types/base/holds.hpp"
 #include "messages/types/protocol/assignment_events.hpp"
+#include "messages/workflow/side_check.hpp"
 #include "nodes/client/older_nodes.hpp"
 
 namespace vigie::client {
@@ -20,6 +21,7 @@ constexpr Millis contact_renewal{5000}, contact_timeout{8000};
 constexpr Millis subscribe_retry{200};
 constexpr std::size_t backlog_max = 100'000;
 constexpr Millis backlog_age_max{2000};
+constexpr Millis report_wait_max{5000};  ///< a report that waits longer counts as queued
 constexpr BootTime never{INT64_MAX};
 
 Millis pause(int attempts) { return {std::min<std::int64_t>(20 << std::min(attempts, 8), 2000)}; }
@@ -72,7 +74,9 @@ void Session::send_here(Command command, Done done) {
     return due(lane_.now());
   }
   const bool is_large = bytes > limits::client_frame_bytes;
-  backlog_.push_back({std::move(command), std::move(done), false, is_large, lane_.now()});
+  const bool is_outage = state_ == State::waiting && incarnation_;
+  backlog_.push_back(
+      {std::move(command), std::move(done), false, is_large, lane_.now(), is_outage});
   come_back_here();
   pump();
   if (is_shut_out_) hand_in();
@@ -163,6 +167,7 @@ void Session::on_connected() {
 
 void Session::on_disconnected() {
   is_shut_out_ = false;
+  for (Sent& sent : window_) sent.saw_outage = true;
   if (state_ != State::lost) state_ = State::waiting;
 }
 
@@ -293,10 +298,24 @@ void Session::answered(Sent& sent, const Answer& answer) {
   }
   // The centre files what it keeps, whatever has become of the exam by now.
   const Why why = answer.reason.why;
+  if (why == Why::side_unconfirmed && resends_as_queued(sent)) return;
   const bool must_resend =
       why == Why::kept_preliminary || why == Why::filed_late || why == Why::awaits_review;
   const bool is_last_word = answer.code == Errc::ok || answer.code == Errc::stale || must_resend;
   finish(sent, is_last_word ? answer : told_of(sent.is_kept, answer));
+}
+
+/// Its author could have no read-back, or has been told that the text is on its way (T77). This is
+/// a new request, because an earlier one must keep its content.
+bool Session::resends_as_queued(Sent& sent) {
+  SideCheck* check = presentation::side_check_of(sent.command);
+  const bool has_waited =
+      sent.is_kept || sent.saw_outage || lane_.now() - sent.since >= report_wait_max;
+  if (!check || check->is_queued || !has_waited) return false;
+  check->is_queued = true;
+  requeue(sent);
+  if (state_ == State::live) take_up_requeued();
+  return true;
 }
 
 /// The number goes to nothing; @return who waits for what it was.
@@ -361,7 +380,7 @@ void Session::finish(Sent& sent, const Answer& answer) {
 void Session::requeue(Sent& sent) {
   sent.answered = true;
   --unanswered_;
-  requeued_.push_back({std::move(sent.command), std::move(sent.done), sent.is_kept, sent.is_large});
+  requeued_.push_back(std::move(static_cast<Asked&>(sent)));
 }
 
 /// Before what was asked for since.

@@ -126,7 +126,8 @@ class Session {
   /// While over 100,000 wait, the oldest for over 2 s, it gets busy from the next poll and nothing
   /// is sent; a report is never refused so. Once its Detach is done a session stays `detached`,
   /// until something more is sent. While a centre works alone, the command goes to the room that
-  /// has its exam.
+  /// has its exam. A report that had to wait for a centre is not held for its side: it is sent
+  /// once more, with SideCheck::is_queued.
   void send(Command command, Done done = {});
   /// The same to one room. `done` gets wrong_state if there is no local room, or if it closes.
   void send_to(RoomKind room, Command command, Done done = {});
@@ -198,6 +199,7 @@ class Session {
     bool is_kept = false;   ///< a centre has this report on its disk
     bool is_large = false;  ///< a directory above limits::client_frame_bytes
     BootTime since{};
+    bool saw_outage = false;  ///< it has waited while the session had no connection
   };
   struct Sent : Asked {
     RequestNo request;
@@ -213,6 +215,7 @@ class Session {
   }
   void send_here(Command command, Done done);
   bool is_overloaded() const;
+  bool resends_as_queued(Sent& sent);
   void come_back_here();
   /// Takes back the unanswered commands that match. One that was sent may still be applied.
   std::vector<Asked> withdraw(bool (*matches)(const Command&));

@@ -94,7 +94,8 @@ class Colleagues:
         self.do(REGULATOR, "claim", exam=exam)
         detail = self.ask(REGULATOR, f"exams/{exam}?role=regulator")
         if choice := choose_protocol(detail, story, self.protocols):
-            self.do(REGULATOR, "accept", exam=exam, relevance="pertinent", **choice)
+            self.do(REGULATOR, "accept", exam=exam, relevance="pertinent", revision=detail["revision"],
+                    **choice)
             self.phone_instructions(exam)  # such as a withdrawn injection
         else:
             reason = CONTRAINDICATED if detail["protocols"]["suggested"] else "Aucun protocole ne convient."
@@ -108,5 +109,7 @@ class Colleagues:
 
     def sign(self, reader: int, exam: str, story: Story | None) -> None:
         self.do_if_offered(reader, "reader", exam, "ack_change")
-        self.do(reader, "sign", exam=exam, text=story.report if story else NO_FINDINGS,
-                critical=critical_code(story) if story else "")
+        text = story.report if story else NO_FINDINGS
+        read_back = self.ask(reader, f"exams/{exam}/read-back", {"text": text})
+        self.do(reader, "sign", exam=exam, text=text, critical=critical_code(story) if story else "",
+                confirmed=read_back["confirmed"], seen=read_back.get("seen", 0))

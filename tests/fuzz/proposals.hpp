@@ -356,6 +356,7 @@ class Proposals {
       return RecordCall{exam(), reason(), in_.byte() % 4u};
     if (number == Command(DeferWait{}).index())
       return DeferWait{exam(), reason(), in_.byte(), reason()};
+    if (number == Command(ConfirmReport{}).index()) return ConfirmReport{exam(), in_.byte() % 4u};
     if (number == Command(NotifySender{}).index())
       return NotifySender{exam(), feed_name(request().establishment)};
     if (number == Command(NoteLinks{}).index()) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "actors/core/room/rules/shared_readings.hpp"
+#include "messages/types/node/basis.hpp"
 #include "tests/fuzz/proposals.hpp"
 #include "tests/fuzz/room_pair.hpp"
 
@@ -107,6 +108,11 @@ class WorkflowProposals : private Proposals {
     return static_cast<std::uint32_t>(room_.applied().value % (subject.stops.revision() + 1));
   }
 
+  /// Likewise. One text in five contradicts its side, and half of those were queued.
+  SideCheck side_check() const {
+    return {0, room_.applied().value % 2 == 0, room_.applied().value % 5 == 0};
+  }
+
   /// The same for an index that a screen showed.
   LogIndex shown(LogIndex current) const {
     const std::uint64_t turn = room_.applied().value % 5;
@@ -177,7 +183,8 @@ class WorkflowProposals : private Proposals {
                             "",
                             false,
                             revision(subject),
-                            seen(subject)};
+                            seen(subject),
+                            side_check()};
       case ExamState::refused:
       case ExamState::cancelled:
         return new_order();
@@ -189,7 +196,8 @@ class WorkflowProposals : private Proposals {
                     in_.chance(80) ? "" : "bleed",
                     revision(subject),
                     seen(subject),
-                    countersigns(subject)};
+                    countersigns(subject),
+                    side_check()};
     }
   }
 
@@ -206,6 +214,7 @@ class WorkflowProposals : private Proposals {
           TellResult{id, "ward", "text", seen(subject)});
     }
     for (const Task& task : subject.tasks) add(CloseTask{id, task.kind, "reason"});
+    if (is_report_suspended(subject)) add(ConfirmReport{id, subject.stops.revision()});
     for (const ExamMessage& message : subject.messages) add(ReadMessages{id, message.id});
     for (const Report& report : subject.reports) {
       if (report.kind == ReportKind::late) add(SettleLate{id, report.id, in_.chance(50)});
@@ -286,7 +295,8 @@ class WorkflowProposals : private Proposals {
                  {},
                  0,
                  seen(subject),
-                 countersigns(subject)}};
+                 countersigns(subject),
+                 side_check()}};
   }
 
   SiteId only_site_;

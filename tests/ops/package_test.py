@@ -68,8 +68,9 @@ class PythonPackage(unittest.TestCase):
         versions = re.findall(r'project\(vigie VERSION (\S+)', (self.root / 'CMakeLists.txt').read_text())
         self.assertEqual([project['project']['version']], versions)
 
-    def test_the_readme_shows_the_packaged_example(self) -> None:
-        shown, = re.findall(r'(?s)```python\n(.*?)```', (self.root / 'README.md').read_text('utf-8'))
+    def test_the_guide_shows_the_packaged_example(self) -> None:
+        guide = (self.root / 'ops/docs/reading-clients.md').read_text('utf-8')
+        shown = re.findall(r'(?s)```python\n(.*?)```', guide)[0]
         after_docstring = (PACKAGING / 'example/reader.py').read_text('utf-8').split('"""\n', 1)[1]
         self.assertEqual(shown, after_docstring)
 

@@ -1,9 +1,12 @@
 #include "tests/sim/any_command.hpp"
 
+#include <algorithm>
 #include <optional>
 
 #include "actors/core/room/rules/shared_readings.hpp"
+#include "tests/sim/hospital_orders.hpp"
 #include "tests/sim/periodic_caller.hpp"
+#include "tests/sim/text_rules.hpp"
 
 namespace vigie::sim {
 namespace {
@@ -43,6 +46,9 @@ class CommandGenerator {
 
   Command reading_step() {
     if (exam_.state == ExamState::offered) return AcceptOffer{exam_.id, exam_.epoch};
+    if (awaits_answer_to_change(exam_) && chance_.percent(40))
+      return answer_to_change(chance_, Role::reader, exam_);
+    if (exam_.state == ExamState::reading && chance_.percent(10)) return text<Preliminary>();
     const bool may_split =
         exam_.state == ExamState::reading && !exam_.parent && exam_.children.size() < 2;
     if (may_split && chance_.percent(20))
@@ -73,7 +79,7 @@ class CommandGenerator {
       case N::ack_protocol: return AckProtocol{ref, exam_.protocol_version};
       case N::ack_change: return AckChange{ref, order.modality, order.side, order.procedure, revision()};
       case N::acquisition_started: return AcquisitionStarted{ref};
-      case N::images_progress: return ImagesProgress{ref, coin() ? 60u : 120u, 120};
+      case N::images_progress: return ImagesProgress{ref, 60 * pick<std::uint32_t>(1, 3), 120};
       case N::acquisition_complete:
         return AcquisitionComplete{ref, {}, {}, coin() ? 120u : 0u, chance_.percent(20), coin() ? "" : "9 mGy.cm"};
       case N::record_dose: return RecordDose{ref, std::to_string(chance_.below(900)) + " mGy.cm"};
@@ -100,7 +106,7 @@ class CommandGenerator {
       case N::tell_result: return TellResult{id, "ward", "it bleeds", shown_results(chance_, state_, exam_)};
       case N::ack_critical: return AckCritical{ref, shown_results(chance_, state_, exam_)};
       case N::ack_report: return AckReport{ref, {pick<std::uint16_t>(1, 2)}};
-      case N::close_task: return CloseTask{id, task(), why, revision()};
+      case N::close_task: return close_task();
       case N::link_order: return LinkOrder{id, {order.key.legal_entity, "H", "L" + std::to_string(id.value)}};
       case N::add_finding: return AddFinding{ref, "gleamer", "2", "haemorrhage"};
       case N::settle_study: return SettleStudy{id, {}, "1.2.3", pick<StudyAction>(1, 3), why};
@@ -112,6 +118,7 @@ class CommandGenerator {
       case N::ack_instructions: return AckInstructions{ref, instruction(), coin()};
       case N::record_call: return RecordCall{id, "scanner", instruction()};
       case N::defer_wait: return DeferWait{id, wait_name(), pick<std::uint32_t>(0, 40), why};
+      case N::confirm_report: return ConfirmReport{id, revision()};
       default: return std::nullopt;
     }
     // clang-format on
@@ -127,6 +134,11 @@ class CommandGenerator {
     command.text = "text " + std::to_string(chance_.below(chance_.percent(25) ? 3 : 1'000'000));
     command.critical = chance_.percent(88) ? "" : coin() ? "embolism" : "bleed";
     command.revision = revision();
+    if (state_.scalars().level >= Level{13}) {
+      if (chance_.percent(6)) command.text += '\n' + typed_heading(coin(), command.text);
+      command.side_check.is_open = chance_.percent(5);
+      command.side_check.is_queued = chance_.percent(25);
+    }
     if constexpr (is_revision) {
       command.kind = pick<ReportKind>(4, 6);
       command.seen = shown_results(chance_, state_, exam_);
@@ -150,15 +162,14 @@ class CommandGenerator {
         if (own.kind >= ReportKind::addendum && chance_.percent(80)) command.kind = own.kind;
       }
     }
+    if constexpr (is_revision) command.side_check.is_open &= command.kind != ReportKind::withdrawal;
     if constexpr (std::is_same_v<C, Sign>) add_shown_readings(chance_, state_, command);
     return command;
   }
 
   std::optional<Command> amend() {
     if (exam_.parent) return std::nullopt;  // it has no order
-    Amend change{exam_.request, "XO"};
-    change.request.patient_key = {};
-    change.request.flags = ExamFlag::none;
+    Amend change{without_patient_and_procedure(exam_.request), "XO"};
     if (coin()) change.request.side = pick<Side>(1, 3);
     change.request.asked = pick<Urgency>(1, 3);
     return change;
@@ -181,6 +192,12 @@ class CommandGenerator {
   std::string wait_name() {
     static constexpr const char* steps[] = {"regulator", "scan", "hold", "reader", "report"};
     return coin() ? std::string(name_of(task())) : chance_.one_of(steps);
+  }
+  CloseTask close_task() {
+    CloseTask close{exam_.id, task(), "reason", revision()};
+    const auto open = std::ranges::find(exam_.tasks, close.task, &Task::kind);
+    if (open != exam_.tasks.end()) close.seen = open->newest_item;
+    return close;
   }
   TaskKind task() {
     if (exam_.tasks.empty()) return pick<TaskKind>(1, task_kind_count - 1);
@@ -207,8 +224,8 @@ class ErraticUser final : public PeriodicCaller {
     const ExamId id = session->exam && chance_.percent(75) ? session->exam : any_signed(*session);
     const Exam* exam = room.state().exams().find(id);
     if (!exam) return;
-    caller_.send(chance_.percent(75) ? next_reading_step(chance_, room.state(), *session, *exam)
-                                     : any_command(chance_, room.state(), *session, *exam));
+    const auto command = chance_.percent(75) ? next_reading_step : any_command;
+    caller_.send(as_sent_by(session->person, command(chance_, room.state(), *session, *exam)));
   }
 
   ExamId any_signed(const room::Session& session) {
@@ -250,12 +267,54 @@ std::string usual_text(PersonId reader, ExamId exam) {
   return "exam " + std::to_string(exam.value) + " read by " + std::to_string(reader.value);
 }
 
-Amend change_of_patient(const Exam& exam, const PatientKey& patient, bool is_move) {
-  Amend change{exam.request, "ADT", true, 0, {Impact::quiet, {}, true}};
-  change.request.patient_key = patient;
-  change.request.flags = ExamFlag::none;
-  if (is_move) change.assessment.add(Impact::stop, Concern::patient);
-  return change;
+Command as_sent_by(PersonId sender, Command command) {
+  const auto omit = []<class C>(C& one) {
+    if constexpr (requires { one.revision = 0u; } && !std::is_same_v<C, ConfirmReport>)
+      one.revision = 0;
+    if constexpr (requires { one.seen = LogIndex{}; }) one.seen = {};
+    if constexpr (requires { one.through = 0u; }) one.through = 0;
+    if constexpr (requires { one.countersigns; }) one.countersigns = {};
+  };
+  if (sender.value % 4 == 1) std::visit(omit, command);
+  return command;
+}
+
+bool awaits_answer_to_change(const Exam& exam) {
+  return has(exam.flags, ExamFlag::unacked_change) || !exam.stops.unreviewed.empty() ||
+         std::ranges::contains(exam.tasks, TaskKind::ack_change, &Task::kind);
+}
+
+Command answer_to_change(Chance& chance, Role sender, const Exam& exam) {
+  const Request& order = exam.request;
+  const std::uint32_t revision = exam.stops.revision();
+  const std::uint64_t roll = chance.below(100);
+  if (roll < 15) return CloseTask{exam.id, TaskKind::ack_change, "phoned", revision};
+  if (sender != Role::reader || (roll < 55 && !exam.reports.empty()))
+    return ConfirmReport{exam.id, revision};
+  if (roll < 75 || !is_final(exam.state))
+    return AckChange{{exam.id, {}}, order.modality, order.side, order.procedure, revision};
+  const ReportId id{chance.draw() | 1};
+  ReviseReport text{exam.id, id, roll < 92 ? ReportKind::correction : ReportKind::withdrawal,
+                    "text " + std::to_string(id.value % 1'000'000)};
+  text.revision = revision;
+  return text;
+}
+
+void attend_to_changes(Town& town, Chance& chance, Caller& caller) {
+  const actors::Host* host = town.centre(caller.door()).host();
+  if (!host || host->room().level() < Level{12}) return;
+  const room::State& state = host->room().state();
+  const room::Session* sender = state.sessions().find(caller.session().id());
+  if (!sender) return;
+  for (const ExamId id : state.reported()) {
+    const Exam& exam = *state.exams().find(id);
+    const bool is_theirs = sender->role != Role::reader || exam.reader == sender->person;
+    if (!is_theirs || !awaits_answer_to_change(exam) || chance.percent(50)) continue;
+    caller.send(as_sent_by(sender->person, answer_to_change(chance, sender->role, exam)));
+    if (sender->role != Role::reader)
+      caller.send(CloseTask{id, TaskKind::review_change, "phoned", exam.stops.revision()});
+    return;
+  }
 }
 
 void send_any_command(Town& town, Chance& chance, Caller& caller, EstablishmentId hospital) {
@@ -268,7 +327,8 @@ void send_any_command(Town& town, Chance& chance, Caller& caller, EstablishmentI
   });
   const room::Session* session = state.sessions().find(caller.session().id());
   const Exam* exam = state.exams().find(id);
-  if (session && exam) caller.send(any_command(chance, state, *session, *exam));
+  if (session && exam)
+    caller.send(as_sent_by(session->person, any_command(chance, state, *session, *exam)));
 }
 
 std::unique_ptr<Person> make_erratic_user(Town& town, Role role, std::uint32_t number,

@@ -20,7 +20,12 @@ void add_shown_readings(Chance& chance, const room::State& state, Sign& sign);
 /// The same each time, as a review requires, and unlike that of any other reader or exam.
 std::string usual_text(PersonId reader, ExamId exam);
 
-/// As a listener proposes a merge or, to another person, a move.
-Amend change_of_patient(const Exam& exam, const PatientKey& patient, bool is_move);
+/// One person in four has a program that omits every optional argument.
+Command as_sent_by(PersonId sender, Command command);
+
+/// The exam has a change that is not acknowledged or reviewed, or a text that it has outdated.
+bool awaits_answer_to_change(const Exam& exam);
+/// An acknowledgement or a confirmation; from a reader also a correction or a withdrawal.
+Command answer_to_change(Chance& chance, Role sender, const Exam& exam);
 
 }  // namespace vigie::sim

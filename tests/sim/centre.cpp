@@ -321,7 +321,7 @@ void Centre::propose_after_read(Command command, std::function<void(const Answer
   soon();
 }
 void Centre::peer_frame(SiteId from, std::string bytes, const Promise& promise) {
-  process_->peer_frame(from, std::move(bytes), promise);
+  process_->peer_frame(from, std::move(bytes), promise, level_at(options_, world_.now()));
   soon();
 }
 void Centre::peer_link(SiteId other, bool up) {

@@ -41,6 +41,7 @@ Cluster::Cluster(const Options& wanted, Watch* watch)
       network(world, wanted.profile, wanted.sites, chance.fork(), 1),
       founding(founding_directory(wanted)),
       centres(1) {
+  invariants.safety().bases().check_from(options.level);
   Watch& observer = watch ? *watch : invariants;
   for (std::uint16_t i = 1; i <= options.sites + 1; ++i) {
     centres.push_back(std::make_unique<Centre>(world, network, options, founding, observer,

@@ -2,13 +2,17 @@
 
 #include <algorithm>
 #include <memory>
+#include <utility>
 
 #include "actors/core/delivery/jobs.hpp"
 #include "actors/core/room/invariants.hpp"
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/local_room.hpp"
+#include "actors/core/room/rules/order_refresh.hpp"
 #include "actors/core/room/state/canonical.hpp"
 #include "actors/core/views/waits.hpp"
 #include "tests/sim/any_command.hpp"
+#include "tests/sim/hospital_orders.hpp"
 #include "tests/sim/town.hpp"
 
 namespace vigie::sim {
@@ -17,17 +21,21 @@ namespace {
 constexpr SiteId storm_centre{1};
 constexpr const char* storm_feed = "hospital100-ris";
 
-SafetyRules::Counts run_storm_round(World& world, Findings& findings, Chance chance) {
+SafetyRules::Counts run_storm_round(World& world, Findings& findings, Chance chance, Level level) {
   constexpr std::int64_t steps = 1000;
   Directory directory = town_directory(3, 2_min);
   directory.rules.undelivered = 1_min;
   if (chance.percent(30)) directory.establishments.front().recipients.push_back("records");
   const std::int64_t protocols_from = chance.between(0, steps / 4);
   const std::int64_t cut_at = chance.between(0, steps);
-  CommandStorm storm(world, findings, chance, std::move(directory), {});
+  const std::int64_t upgraded_at = chance.between(steps / 4, steps * 3 / 4);
+  const Level first_level = chance.percent(25) ? previous_level : level;
+  CommandStorm storm(world, findings, chance, std::move(directory),
+                     {.first_level = first_level, .last_level = level});
   for (std::int64_t n = 0; n < steps && !findings.any(); ++n) {
     storm.pass(chance.permille(3) ? 150_s : Millis{chance.between(1, 400)});
     if (n == cut_at) storm.open_local_room();
+    if (n == upgraded_at) storm.raise_level();
     if (n == protocols_from) storm.take_protocols(storm.shared());
     storm.step();
     if (n % 20 == 0) storm.check_invariants(storm.shared());
@@ -42,9 +50,12 @@ CommandStorm::CommandStorm(World& world, Findings& findings, Chance& chance, Dir
     : world_(world), findings_(findings), chance_(chance), mix_(mix), rules_(findings) {
   add_erratic_users(directory);
   require(from_node(shared_, ApplyDirectory{directory}));
-  require(from_node(shared_, SetLevel{level_max}));
+  rules_.bases().check_from(mix.last_level);
+  require(from_node(shared_, SetLevel{mix.first_level}));
   log_in(shared_);
 }
+
+void CommandStorm::raise_level() { require(from_node(shared_, SetLevel{mix_.last_level})); }
 
 SafetyRules::Counts CommandStorm::finish() {
   check_room(shared_);
@@ -86,6 +97,8 @@ std::uint32_t CommandStorm::some_reader() {
 std::uint32_t CommandStorm::some_sender(const Exam& exam) {
   const std::uint64_t roll = chance_.below(100);
   if (roll < 10 && !exam.regions.empty()) return chance_.one_of(exam.regions).text.author.value;
+  if (roll < 20 && is_final(exam.state) && !exam.countersignatures.empty())
+    return exam.countersignatures.back().draft.author.value;
   if (roll < 30) return exam.reader && roll < 20 ? exam.reader.value : some_reader();
   if (roll < 70) return roll < 50 ? person_duty_head : person_regulator;
   if (roll < 87) return chance_.one_of(service_staff).first;
@@ -115,8 +128,7 @@ void CommandStorm::submit(Place& place) {
   order.modality = chance_.percent(80) ? Modality::ct : Modality::mr;
   order.region = Region::chest;
   order.age_class = AgeClass::adult;
-  order.patient_key = {1, orders_};
-  order.sealed = "patient " + order.key.number;
+  describe_order(chance_, order, orders_);
   if (chance_.percent(20)) {
     order.flags = ExamFlag::announced;
     if (chance_.percent(40)) order.modality = Modality::us;
@@ -163,14 +175,18 @@ void CommandStorm::refile(room::ArchivedExam closed) {
   Exam exam;
   if (!order || order->unread || chance_.percent(30) || !room::from_canonical(closed.bytes, exam))
     return;
-  from_node(shared_, AmendClosed{closed.exam, other_patient(exam), closed.bytes, closed.index});
+  const Amend change = assessed_change(with_changed_patient(chance_, exam.request), exam);
+  from_node(shared_, AmendClosed{closed.exam, change, closed.bytes, closed.index});
   watch(shared_, closed.exam);
 }
 
-/// An exam has three possible patients, so it often returns to one.
-Amend CommandStorm::other_patient(const Exam& exam) {
-  const PatientKey patient{1 + chance_.below(3), exam.request.patient_key.low};
-  return change_of_patient(exam, patient, chance_.percent(60));
+/// The exam's reader or a regulator answers the change, and a regulator reviews it.
+void CommandStorm::review_change(Place& place, const Exam& exam) {
+  const CloseTask review{exam.id, TaskKind::review_change, "reason", exam.stops.revision()};
+  const std::uint32_t person = chance_.percent(75) ? exam.reader.value : person_regulator;
+  if (const room::Session* sender = session(place, person))
+    send(place, person, answer_to_change(chance_, sender->role, exam));
+  send(place, person_regulator, review);
 }
 
 void CommandStorm::act_for_hospital(Place& place) {
@@ -184,13 +200,10 @@ void CommandStorm::act_for_hospital(Place& place) {
   const std::uint64_t roll = chance_.below(100);
   if (roll < 6) {
     from_node(place, NotifySender{id, roll < 4 ? storm_feed : "orders"});
-  } else if (roll < (exam->reports.empty() ? 8u : 18u)) {
-    from_node(place, other_patient(*exam));
-  } else if (roll < 60 &&
-             (exam->stops.unreviewed | exam->stops.unacked).contains(Concern::patient)) {
-    const std::uint32_t reader = exam->reader.value;
-    send(place, reader, AckChange{{id, {}}, {}, {}, {}, exam->stops.revision()});
-    send(place, person_regulator, CloseTask{id, TaskKind::review_change, "reason"});
+  } else if (roll < (exam->reports.empty() ? 10u : 26u)) {
+    from_node(place, assessed_change(changed_order(chance_, exam->request), *exam));
+  } else if (roll < 65 && awaits_answer_to_change(*exam)) {
+    review_change(place, *exam);
   } else {
     transmit(place, *exam);
   }
@@ -207,8 +220,12 @@ bool CommandStorm::transmit(Place& place, const Exam& exam) {
   const Delivery& row = *first_pending(exam, chance_.one_of(feeds));
   DeliveryResult result{exam.id, row.version,         row.recipient, outcome_for(exam, row),
                         "-",     place.room.applied()};
-  if (result.outcome == DeliveryOutcome::acked || result.outcome == DeliveryOutcome::unanswered)
-    rules_.ledger().arrived(*delivery::job_for(exam, row, place.room.directory()), 0, 0);
+  if (result.outcome == DeliveryOutcome::acked || result.outcome == DeliveryOutcome::unanswered) {
+    DeliveryJob job = *delivery::job_for(exam, row, place.room.directory());
+    job.index = place.room.applied();
+    rules_.ledger().arrived(job, 0, 0);
+    rules_.bases().arrived(job, 0, 0);
+  }
   chance_.percent(10) ? place.late_results.push_back(result) : void(from_node(place, result));
   if (result.outcome == DeliveryOutcome::acked && chance_.percent(2)) {
     result.outcome = DeliveryOutcome::rejected;
@@ -265,6 +282,10 @@ void CommandStorm::copy_exam() {
 /// At times the exam stays in the local room, where it can change and be imported again.
 void CommandStorm::return_exam() {
   const room::State& local = local_->room.state();
+  if (chance_.percent(30)) {  // T79
+    for (const room::OrderRefresh& one : room::order_refreshes(local, shared_.room.state(), now_))
+      from_node(*local_, one.command);
+  }
   const Exam* exam = some_exam(*local_);
   if (!exam || (exam->reports.empty() && chance_.percent(80))) return;
   const ExamId id = exam->id;
@@ -297,6 +318,15 @@ const room::Session* CommandStorm::session(const Place& place, std::uint32_t per
   return place.room.state().sessions().find({person});
 }
 
+/// A node states the revision for an author who does not, unless it runs the previous release.
+Answer CommandStorm::forward(Place& place, std::uint32_t author, auto text) {
+  const Exam* exam = place.room.state().exams().find(text.exam);
+  if (exam && text.revision == 0 && place.room.level() >= Level{13} && chance_.percent(70))
+    text.revision = room::revision_shown_to(*exam, {author});
+  const FedTime written = now_ - Millis{chance_.between(0, 5000)};
+  return from_node(place, FileReport{{author}, written, std::move(text)});
+}
+
 /// Some texts arrive as those that a node has stored and forwarded.
 Answer CommandStorm::send(Place& place, std::uint32_t person, Command command) {
   const room::Session* sender = session(place, person);
@@ -307,12 +337,13 @@ Answer CommandStorm::send(Place& place, std::uint32_t person, Command command) {
                                    deferral->wait, &views::Wait::name) == 0)
       return refuse(Error{Errc::not_found, {}});
   }
+  command = as_sent_by({person}, std::move(command));
   if (sender->role == Role::reader && chance_.percent(8)) {
-    const FedTime written = now_ - Millis{chance_.between(0, 5000)};
-    if (const auto* sign = std::get_if<Sign>(&command))
-      return from_node(place, FileReport{{person}, written, *sign});
+    if (const auto* sign = std::get_if<Sign>(&command)) return forward(place, person, *sign);
     if (const auto* revise = std::get_if<ReviseReport>(&command))
-      return from_node(place, FileReport{{person}, written, *revise});
+      return forward(place, person, *revise);
+    if (const auto* first = std::get_if<Preliminary>(&command))
+      return forward(place, person, *first);
   }
   return from_session(place, *sender, std::move(command));
 }
@@ -336,12 +367,9 @@ Answer CommandStorm::from_node(Place& place, Command command) {
 
 Answer CommandStorm::apply(Place& place, Proposal& proposal) {
   proposal.door = storm_centre;
-  world_.note(name_of(proposal.command), exam_of(proposal.command).value, proposal.session.value);
   room::Effects effects;
   Answer answer = rules_.apply(place.room, now_, proposal, effects);
-  for (const Event& event : effects.events)
-    world_.note(name_of(event.kind), event.exam.value, event.by.value);
-  world_.note(errc_name(answer.code), answer.index.value, report_in(proposal.command).value);
+  world_.note(errc_name(answer.code), answer.index.value, effects.events.size());
   archive_.insert(archive_.end(), effects.archive.begin(), effects.archive.end());
   if (on_entry) on_entry(place.room.state(), effects);
   return answer;
@@ -367,12 +395,13 @@ void CommandStorm::check_invariants(const Place& place) {
     findings_.add(what.substr(0, what.find(' ')), what + ", in a command storm");
 }
 
-SafetyRules::Counts run_command_storm(World& world, Findings& findings, std::uint64_t seed,
+SafetyRules::Counts run_command_storm(World& world, Findings& findings, const Options& options,
                                       std::int64_t rounds) {
-  Chance chance(seed);
+  Chance chance(options.seed);
   SafetyRules::Counts total{};
   for (; rounds > 0 && !findings.any(); --rounds) {
-    const SafetyRules::Counts counts = run_storm_round(world, findings, chance.fork());
+    const SafetyRules::Counts counts =
+        run_storm_round(world, findings, chance.fork(), options.level);
     for (std::size_t i = 0; i < total.size(); ++i) total[i] += counts[i];
   }
   return total;

@@ -1,11 +1,12 @@
 // Users of every role send any command straight to a shared room and a local room. Without nodes
-// and a network an entry is cheap, so the long sequences that I24 to I26 need occur in every seed.
+// and a network an entry is cheap, so the long sequences that I24 to I32 need occur in every seed.
 #pragma once
 
 #include <functional>
 #include <memory>
 #include <set>
 
+#include "tests/sim/profile.hpp"
 #include "tests/sim/safety_rules.hpp"
 #include "tests/sim/town.hpp"
 
@@ -18,6 +19,7 @@ class CommandStorm {
     std::uint32_t hospitals = 1;
     unsigned order_percent = 1;   ///< of the steps; a new order displaces an exam of Place::recent
     unsigned urgent_percent = 0;  ///< of the orders and of the usual protocols
+    Level first_level = level_max, last_level = level_max;
   };
   struct Place {
     room::Room room;
@@ -44,6 +46,8 @@ class CommandStorm {
   Place* local() { return local_.get(); }
   Place& some_place() { return local_ && chance_.percent(60) ? *local_ : shared_; }
   void open_local_room();
+  /// Of the shared room. A local room keeps the level of its opening.
+  void raise_level();
   void take_protocols(Place& place);
   /// One user or hospital acts.
   void step();
@@ -75,11 +79,12 @@ class CommandStorm {
   void advance(Place& place, const Exam& exam);
   void revise_protocol(Place& place, const Exam& exam);
   void refile(room::ArchivedExam closed);
-  Amend other_patient(const Exam& exam);
+  void review_change(Place& place, const Exam& exam);
   void act_for_hospital(Place& place);
   bool transmit(Place& place, const Exam& exam);
   DeliveryOutcome outcome_for(const Exam& exam, const Delivery& row);
   void read(Place& place, std::uint32_t person);
+  Answer forward(Place& place, std::uint32_t author, auto text);
   void copy_exam();
   void return_exam();
   void log_in(Place& place);
@@ -102,7 +107,7 @@ class CommandStorm {
 };
 
 /// Each round starts with empty rooms. Stops at the first violation.
-SafetyRules::Counts run_command_storm(World& world, Findings& findings, std::uint64_t seed,
+SafetyRules::Counts run_command_storm(World& world, Findings& findings, const Options& options,
                                       std::int64_t rounds);
 
 }  // namespace vigie::sim

@@ -219,7 +219,7 @@ Outcome shortened_reboot(const Options& options) {
 Outcome command_storm(const Options& options) {
   Cluster cluster(options);  // for its trace and findings: it does not run
   Outcome out;
-  out.storm = run_command_storm(cluster.world, cluster.findings, options.seed, 200);
+  out.storm = run_command_storm(cluster.world, cluster.findings, options, 200);
   for (std::size_t i = 0; i < out.storm.size(); ++i) {
     const std::string name(safety_case_names[i]);
     out.measured += (i == 0 ? "" : " ") + name + "=" + std::to_string(out.storm[i]);

@@ -105,10 +105,11 @@ class ReturnRig final : public DirectedRig, private Target {
                               [&] { return session.exam() && session.exam() != signed_; });
     signed_ = session.exam();
     send_command(reader, AcceptOffer{signed_, session.epoch()});
-    send_command(reader, Sign{signed_,
-                              session.epoch(),
-                              {cluster.chance.draw() | 1},
-                              order(1'000).requests[0].sealed});
+    std::string text = order(1'000).requests[0].sealed;
+    std::ranges::transform(text, text.begin(), [](char c) {  // one word, which names no side
+      return static_cast<char>((c % 2 == 0 ? 'a' : 'A') + c / 2 % 26);
+    });
+    send_command(reader, Sign{signed_, session.epoch(), {cluster.chance.draw() | 1}, text});
     return waited;
   }
   const Exam* shared_exam(const OrderKey& key) {

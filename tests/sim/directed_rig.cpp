@@ -14,7 +14,7 @@ DirectedRig::DirectedRig(const Options& options, Watch* watch)
   pass(30 * second);  // an overseas centre that won the first election has handed over by then
   await("the founding", 60 * second, [this] {
     const SiteId leader = cluster.leader();
-    return leader && host(leader).room().level() == level_max;
+    return leader && host(leader).room().level() == cluster.options.level;
   });
 }
 

@@ -60,9 +60,19 @@ bool has_reached_hospital(const Exam& exam, const Report& report) {
                    last_time_of(exam, critical_acked)}) >= report.at;
 }
 
+/// A change has suspended the report, and nothing has been sent in its place.
+bool awaits_confirmation(const Exam& exam) {
+  using enum EventKind;
+  return std::ranges::contains(exam.tasks, TaskKind::ack_change, &Task::kind) &&
+         last_time_of(exam, report_outdated) >
+             std::max({last_time_of(exam, report_validated), last_time_of(exam, report_revised),
+                       last_time_of(exam, resend_asked)});
+}
+
 std::string_view step_after_signature(const room::State& state, const Exam& exam) {
   const auto newest = std::ranges::max_element(exam.reports, {}, &Report::version);
   if (exam.parent || newest == exam.reports.end()) return {};
+  if (awaits_confirmation(exam)) return "outdated";
   if (!has_reached_hospital(exam, *newest)) return "signed";
   // A new reading is an exam with its own clock.
   const bool is_read_again = std::ranges::any_of(exam.children, [&](ExamId id) {

@@ -3,6 +3,7 @@
 #include <deque>
 #include <map>
 
+#include "tests/sim/hospital_orders.hpp"
 #include "tests/sim/listener.hpp"
 #include "tests/sim/local_users.hpp"
 
@@ -43,8 +44,7 @@ class FeedHospital final : public Target {
     r.region = Region::chest;
     r.age_class = AgeClass::adult;
     r.asked = static_cast<Urgency>(1 + chance_.below(3));
-    r.patient_key = {id_.value, orders_};
-    r.sealed = "CANARY-" + std::to_string(id_.value) + "-" + r.key.number + " Jean Dupont";
+    describe_order(chance_, r, orders_);
     if (r.modality == Modality::cr) r.protocol = "RX v1", r.images_complete = true, r.images = 2;
     return r;
   }
@@ -55,18 +55,20 @@ class FeedHospital final : public Target {
     enqueue({key, Submit{{request}, "M" + key.number}});
     if (entries_.front()->is_cut_off() && chance_.percent(30))
       town_.calls_in_cut.push_back(call_for(request, chance_.percent(50)));
-    Time after = chance_.around(8 * second);
-    if (chance_.percent(30)) {
-      request.side = Side::left;
-      plan(after,
-           {key,
-            Amend{
-                request, "X" + key.number, false, 0, {Impact::stop, Concerns::of(Concern::side)}}});
-    }
-    after += 1 + chance_.around(10 * second);
+    plan_changes(request);
+    const Time after = 1 + chance_.around(18 * second);
     if (chance_.percent(12)) return plan(after, {key, Cancel{{{}, key}, "no longer"}});
     if (request.images_complete) return;
     plan(after, {key, AcquisitionComplete{{{}, key}, {"A" + key.number}, {}, 120, false}});
+  }
+
+  /// Before the images, or while the exam is read and its report is sent. The listener assesses.
+  void plan_changes(Request request) {
+    for (Time after = 0; chance_.percent(35);) {
+      after += 1 + chance_.around(chance_.percent(40) ? 8 * second : 30 * second);
+      request = changed_order(chance_, std::move(request));
+      plan(after, {request.key, Amend{request, "X" + request.key.number, true}});
+    }
   }
 
   void plan(Time after, StoredCommand message) {

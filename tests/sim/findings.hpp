@@ -37,6 +37,7 @@ class Findings {
                        [](const Violation& v) { return v.invariant != "liveness"; });
   }
   const std::vector<Violation>& all() const { return all_; }
+  const World& world() const { return world_; }
 
  private:
   static constexpr std::size_t kept_max = 20;

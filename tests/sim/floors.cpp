@@ -99,7 +99,15 @@ constexpr Transition transitions[] = {
     {"T58", EventKind::wait_deferred},
     {"T60", EventKind::report_returned},
     {"T61", EventKind::critical_raised},
+    {"T74", EventKind::report_outdated},
+    {"T74", EventKind::report_confirmed},
 };
+
+/// The ranges of cases that must also occur with whole nodes, and not only in the command storm.
+constexpr std::pair<SafetyCase, SafetyCase> cases_of_federations[] = {
+    {SafetyCase::report_received, SafetyCase::recall_received},
+    {SafetyCase::region_sent, SafetyCase::child_marked},
+    {SafetyCase::side_changed_after_text, SafetyCase::level_rose_with_report_pending}};
 
 template <class... Commands>
 bool is_one_of(std::size_t command) {
@@ -222,15 +230,10 @@ std::vector<std::string> Floors::missing() const {
   for (std::size_t i = 0; i < safety_.size(); ++i) {
     if (safety_[i] + storm_[i] == 0) all.push_back("safety: " + std::string(safety_case_names[i]));
   }
-  if (safety_[static_cast<std::size_t>(SafetyCase::signature_reviewed)] == 0)
-    all.push_back("reviewed signature in a federation");
-  for (auto i = static_cast<std::size_t>(SafetyCase::report_received);
-       i <= static_cast<std::size_t>(SafetyCase::chart_withdrawal_received); ++i) {
-    if (safety_[i] == 0) all.push_back(std::string(safety_case_names[i]) + " in a federation");
-  }
-  for (auto i = static_cast<std::size_t>(SafetyCase::region_sent);
-       i <= static_cast<std::size_t>(SafetyCase::child_marked); ++i) {
-    if (safety_[i] == 0) all.push_back(std::string(safety_case_names[i]) + " in a federation");
+  for (const auto& [first, last] : cases_of_federations) {
+    for (auto i = static_cast<std::size_t>(first); i <= static_cast<std::size_t>(last); ++i) {
+      if (safety_[i] == 0) all.push_back(std::string(safety_case_names[i]) + " in a federation");
+    }
   }
   if (guard_.handed_over == 0) all.push_back("duty handed over");
   if (guard_.followed == 0) all.push_back("duty taken by a deputy");

@@ -193,7 +193,11 @@ void GuardRules::check_end(SiteId site, const room::State& state) {
                     state.scalars().index, id, site);
     }
     const Establishment* e = state.directory().establishment(exam.request.establishment);
-    if (exam.parent || !e) continue;
+    // I32 checks that only a change suspends a report, and that its recall is sent.
+    const bool may_be_suspended = state.scalars().level >= Level{13} &&
+                                  is_open_task(exam, TaskKind::ack_change) &&
+                                  std::ranges::any_of(exam.reports, &Report::is_recalled);
+    if (exam.parent || !e || may_be_suspended) continue;
     for (const Report& report : exam.reports) {
       if (!is_version(report.kind)) continue;
       // I28 checks each row that leaves the ledger for a later version or a chart's withdrawal.

@@ -4,7 +4,7 @@
 #include <map>
 
 #include "actors/core/room/rules/links.hpp"
-#include "tests/sim/any_command.hpp"
+#include "tests/sim/hospital_orders.hpp"
 #include "tests/sim/town.hpp"
 
 namespace vigie::sim {
@@ -40,7 +40,7 @@ class Hospital final : public Person {
         if (!town_.closing && chance_.percent(4)) use_number_again();
         if (chance_.percent(40)) caller_.ask_again();
         if (!town_.calm && number_ % 3 != 0) ask_for_protocols(town_.centre(home_), {number_});
-        if (!town_.calm && chance_.percent(30)) follow_up();
+        if (!town_.calm && chance_.percent(70)) follow_up();
         // About an exam every six seconds with three hospitals: nine readers keep up.
         return town_.world.at(town_.world.now() + chance_.around(17 * second), *this, new_order);
       case feed_again:
@@ -74,8 +74,7 @@ class Hospital final : public Person {
     r.region = Region::chest;
     r.age_class = AgeClass::adult;
     r.asked = static_cast<Urgency>(1 + chance_.below(3));
-    r.patient_key = {number_, chance_.below(400) + 1};
-    r.sealed = "CANARY-" + std::to_string(number_) + "-" + std::to_string(order) + " Jean Dupont";
+    describe_order(chance_, r, Chance(patients_ + order).below(400));
     needs_images = r.modality != Modality::cr && roll < 98;
     if (r.modality == Modality::cr) {
       r.protocol = "RX v1";
@@ -226,7 +225,7 @@ class Hospital final : public Person {
     }
   }
 
-  /// Its feed cancels a recent exam too late, or merges or moves the patient of a report.
+  /// Its feed cancels a recent exam too late, or changes its order.
   void follow_up() {
     Centre& centre = town_.centre(home_);
     if (!centre.host() || centre.is_paused() || centre.host()->room().level() < Level{11}) return;
@@ -235,16 +234,14 @@ class Hospital final : public Person {
     const room::OrderRecord* order = state.order_of(room::order_hash(key(number)));
     const Exam* exam = order ? state.exams().find(order->exam) : nullptr;
     if (!exam || !has_begun(*exam)) return;
-    if (is_final(exam->state)) caller_.send(AckReport{{exam->id, {}}, {1}});
-    if (!is_final(exam->state) || open_.contains(number) || chance_.percent(40)) {
+    if (is_final(exam->state) && chance_.percent(50)) caller_.send(AckReport{{exam->id, {}}, {1}});
+    if (open_.contains(number) || chance_.percent(25)) {
       const std::string name = "hospital" + std::to_string(number_) + "-ris";
       centre.propose(NotifySender{exam->id, name}, [](const Answer&) {});
       return;
     }
-    const PatientKey patient{number_, 2000 + 2 * number + chance_.below(2)};
-    const bool is_move = chance_.percent(70);
-    if (is_move) town_.moved.insert(exam->id);
-    centre.propose(change_of_patient(*exam, patient, is_move), [](const Answer&) {});
+    centre.propose(assessed_change(changed_order(chance_, exam->request), *exam),
+                   [](const Answer&) {});
   }
 
   /// For another patient: the exam stays whose it is.
@@ -253,7 +250,7 @@ class Hospital final : public Person {
     while (at != open_.rend() && !at->second.accepted) ++at;
     if (at == open_.rend()) return;
     Request other = at->second.submit.requests.front();
-    other.patient_key.low += 1000;
+    describe_order(chance_, other, 1000 + at->first);
     const std::string message = "R" + std::to_string(at->first);
     chance_.percent(50) ? caller_.send(Submit{{other}, message})
                         : caller_.send(Amend{other, message});
@@ -263,6 +260,7 @@ class Hospital final : public Person {
   Chance chance_;
   const std::uint32_t number_;
   const SiteId home_;
+  const std::uint64_t patients_ = chance_.draw();  ///< an order has its announcement's patient
   std::uint64_t orders_ = 0;
   std::map<std::uint64_t, Order> open_;
   Caller caller_;

@@ -25,8 +25,12 @@ std::optional<InstructionKind> instruction_in(const Command& command, Role sende
 }
 
 /// Whether this command can be the receipt that the instruction now shows.
-bool explains_receipt(const Command& command, Role sender, const Instruction& one) {
-  const auto covers = [&](std::uint32_t through) { return through == 0 || one.number <= through; };
+/// @param is_assumed_seen A command without `through` covers it (T76).
+bool explains_receipt(const Command& command, Role sender, const Instruction& one,
+                      bool is_assumed_seen) {
+  const auto covers = [&](std::uint32_t through) {
+    return through == 0 ? is_assumed_seen : one.number <= through;
+  };
   if (const auto* call = std::get_if<RecordCall>(&command))
     return one.via == ReceivedVia::phoned && covers(call->through);
   if (const auto* ack = std::get_if<AckInstructions>(&command)) {
@@ -107,7 +111,11 @@ void SafetyRules::check_receipts(const LedgerRules::Entry& entry, const BeforeCo
     count(SafetyCase::instruction_opened, now->via == ReceivedVia::opened);
     count(SafetyCase::instruction_acknowledged, now->via == ReceivedVia::acknowledged);
     count(SafetyCase::instruction_phoned, now->via == ReceivedVia::phoned);
-    if (!now->is_pending() && !explains_receipt(entry.command, before.role, *now))
+    const bool is_oldest = std::ranges::none_of(before.instructions, [&](const Instruction& one) {
+      return one.is_pending() && one.to == old.to && one.number < old.number;
+    });
+    const bool is_assumed_seen = is_oldest || entry.state.scalars().level < Level{13};
+    if (!now->is_pending() && !explains_receipt(entry.command, before.role, *now, is_assumed_seen))
       fail("I30", std::string(name_of(entry.command)) + " counts as a receipt", entry.state,
            exam->id);
   }

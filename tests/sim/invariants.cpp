@@ -257,6 +257,7 @@ void Invariants::ended(SiteId site) {
   }
   node.leads = false;
   local_.ended(site);
+  sent_locally_.erase(site);
 }
 
 void Invariants::begin_term(SiteId site, const replica::Replica& replica) {
@@ -323,9 +324,20 @@ void Invariants::not_sent(SiteId door, ExamId exam) {
 }
 
 void Invariants::arrived(const DeliveryJob& job, Time cleared_at) {
-  // A local room may be restored from a copy. The command storm follows local exams.
-  if (job.record.local.room) return safety_.ledger().stop_following(job.exam);
+  if (job.record.local.room) {
+    sent_locally_[door_of(job.exam)].push_back(job);
+    // A local room may be restored from a copy. The command storm follows its ledger.
+    return safety_.ledger().stop_following(job.exam);
+  }
   safety_.ledger().arrived(job, cleared_at, world_.now());
+  safety_.bases().arrived(job, cleared_at, world_.now());
+}
+
+void Invariants::acted_locally(SiteId site, const actors::Host& host) {
+  local_.observe_local(site, host.room());
+  safety_.follow_local(site, host);
+  for (const DeliveryJob& job : std::exchange(sent_locally_[site], {}))
+    safety_.bases().arrived(job, world_.now(), world_.now());
 }
 
 void Invariants::delivered(SiteId door, const DeliveryJob& job) {
@@ -388,7 +400,8 @@ void Invariants::check_reports(SiteId site, const actors::Host& host,
     if (index > host.room().applied()) continue;
     const bool was_filed = !index;  // by the door that kept it; others may be behind
     if (was_filed && !host.replica().is_settled_leader()) continue;
-    bool found = state.parked().find(report) || safety_.is_absorbed(report);
+    bool found =
+        state.parked().find(report) || safety_.is_absorbed(report) || safety_.was_displaced(report);
     const Exam* open = state.exams().find(exam);
     for (std::size_t i = 0; open && i < open->reports.size(); ++i) {
       const Report& kept = open->reports[i];

@@ -1,4 +1,4 @@
-// The invariants I1 to I31 of ops/docs/rules.md, each under its number, checked as the world
+// The invariants I1 to I32 of ops/docs/rules.md, each under its number, checked as the world
 // runs: what an event changed, never all there is. Where one is checked:
 //
 //   I1   equal logs                        applied(): every entry against the first node's
@@ -35,6 +35,7 @@
 //   I29  withdrawals reach every chart     LedgerRules
 //   I30  instructions reach the hospital   SafetyRules
 //   I31  texts and critical marks arrive   TextRules
+//   I32  a text goes out for its order     BasisRules
 #pragma once
 
 #include <array>
@@ -74,12 +75,12 @@ class Invariants final : public Watch {
   void local_status(SiteId site, const LocalStatus& status) override {
     local_.status(site, status);
   }
-  void acted_locally(SiteId site, const actors::Host& host) override {
-    local_.observe_local(site, host.room());
-    safety_.follow_local(site, host);
-  }
+  void acted_locally(SiteId site, const actors::Host& host) override;
   void delivered_locally(SiteId, const DeliveryJob& job) override { local_.delivered(job); }
-  void local_data_lost(SiteId site) override { local_.data_lost(site); }
+  void local_data_lost(SiteId site) override {
+    local_.data_lost(site);
+    safety_.bases().local_data_lost(site);
+  }
 
   /// At the end, with every centre that is up: its room, its journal.
   void check_end(SiteId site, const actors::Host& host, const storage::Journal& journal);
@@ -92,7 +93,7 @@ class Invariants final : public Watch {
   const GuardRules& guard() const { return guard_; }
   PrivacyRules& privacy() { return privacy_; }
   LocalRules& local() { return local_; }
-  const SafetyRules& safety() const { return safety_; }
+  SafetyRules& safety() { return safety_; }
   LogIndex committed() const { return {log_.size()}; }
   /// By the committed log.
   const std::vector<Member>& members() const { return members_; }
@@ -148,6 +149,8 @@ class Invariants final : public Watch {
   PrivacyRules privacy_;
   LocalRules local_;
   SafetyRules safety_;
+  /// Messages of local rooms, until the checkers have had the entries that made them.
+  std::map<SiteId, std::vector<DeliveryJob>> sent_locally_;
   Commands commands_{};
   std::vector<Member> members_;                                ///< by the committed log
   std::map<std::pair<Term, SiteId>, std::set<SiteId>> votes_;  ///< synced: for whom, by whom

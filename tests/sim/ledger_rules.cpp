@@ -1,6 +1,7 @@
 #include "tests/sim/ledger_rules.hpp"
 
 #include <algorithm>
+#include <format>
 #include <utility>
 
 #include "actors/core/room/rules/links.hpp"
@@ -137,27 +138,40 @@ void LedgerRules::check_dropped(const Entry& entry, const Exam& exam, const Deli
   const auto* result = std::get_if<DeliveryResult>(&entry.command);
   const bool has_failed =
       row.fault != DeliveryFault::none || (result && result->version == row.version);
+  const bool may_be_outdated = entry.state.scalars().level >= Level{13} && exam.stops.count > 0;
   const auto is_replacement = [&](const Delivery& other) {
     if (other.recipient != row.recipient) return false;
-    if (row.has_report() && other.kind() == DeliveryKind::chart_withdrawal)
-      return other.issued == index;
+    if (row.has_report() && other.is_retraction())
+      return other.issued == index || (other.issued >= row.issued && !is_acknowledged_row(other));
+    if (row.kind() == DeliveryKind::recall && other.kind() == DeliveryKind::chart_withdrawal)
+      return has_failed;
     if (row.kind() == DeliveryKind::report)
-      return has_failed && other.kind() == row.kind() && other.version > row.version;
+      return (has_failed || may_be_outdated) && other.kind() == row.kind() &&
+             other.version > row.version;
     return has_failed && row.is_notice() &&
-           (other.has_report() || row.kind() == DeliveryKind::not_cancelled);
+           (other.has_report() || other.kind() == DeliveryKind::recall ||
+            row.kind() == DeliveryKind::not_cancelled);
   };
   bool may_go = std::ranges::any_of(exam.deliveries, is_replacement);
   if (row.kind() == DeliveryKind::preliminary) {
     may_go |= !is_open(exam) || (result && result->outcome == DeliveryOutcome::unwanted);
-  } else if (row.kind() == DeliveryKind::chart_withdrawal) {
+  } else if (row.is_retraction()) {
     may_go |= task_closed_by_person(entry, exam) == TaskKind::wrong_chart;
   } else if (row.is_notice()) {
     may_go |= is_ended_unread(exam.state);
     // The review of a move issues the protocol again.
     may_go |= row.version == protocol_message && exam.stops.unreviewed.contains(Concern::patient);
+    // A move that a local room takes from the shared one is reviewed there.
+    may_go |= row.version == protocol_message && exam.stops.all.contains(Concern::patient) &&
+              std::holds_alternative<ReadHere>(entry.command);
   }
   count(SafetyCase::message_superseded);
-  require(may_go, "I28", "a message left the ledger, and nothing supersedes it", exam, index);
+  if (may_go) return;
+  require(false, "I28",
+          std::format("message {}/{} left the ledger, and nothing supersedes it", row.version.value,
+                      row.recipient)
+              .c_str(),
+          exam, index);
 }
 
 void LedgerRules::check_sender(const Entry& entry, const Exam& exam, const Delivery& row,
@@ -195,8 +209,8 @@ void LedgerRules::check_tasks(const Entry& entry, const Exam& exam, const Row& r
   };
   require(is_with_person(TaskKind::undelivered), "I28", "a refused or overdue message has no task",
           exam, state.scalars().index);
-  require(message.kind() != DeliveryKind::chart_withdrawal || is_with_person(TaskKind::wrong_chart),
-          "I29", "a chart keeps the report, and no regulator knows", exam, state.scalars().index);
+  require(!message.is_retraction() || is_with_person(TaskKind::wrong_chart), "I29",
+          "a chart keeps the report, and no regulator knows", exam, state.scalars().index);
 }
 
 void LedgerRules::check_protocol_is_issued(const Entry& entry, const Exam& exam) {
@@ -228,7 +242,7 @@ void LedgerRules::arrived(const DeliveryJob& job, Time cleared_at, Time now) {
   }
   feed.arrivals.emplace_back(row, now);
   if (row.kind() == DeliveryKind::protocol) feed.protocol = exam.protocol_version;
-  if (withdraws_report(exam, row.version)) {
+  if (withdraws_report(exam, row.version) || row.kind() == DeliveryKind::recall) {
     feed.charts.erase(exam.request.patient_key);
     feed.by_order = {};
   } else if (row.has_report()) {
@@ -241,6 +255,8 @@ void LedgerRules::follow_patient(const Entry& entry, const Exam& exam, Hospital&
     // An exam that was joined has had messages from two rooms.
     const bool is_joined = std::exchange(hospital.is_imported, true) || !is_local_exam(exam.id);
     hospital.is_followed &= !is_joined;
+    // The checker misses a local room's entries once its log is compacted.
+    for (const FormerChart& chart : exam.former_charts) hospital.addressed.insert(chart.patient);
     for (auto& [recipient, feed] : hospital.feeds) {
       if (!is_joined) feed.arrivals.clear();  // their indexes are those of the local log
     }
@@ -255,9 +271,15 @@ void LedgerRules::follow_patient(const Entry& entry, const Exam& exam, Hospital&
     hospital.other_persons.erase(patient);
     if (closed) count(SafetyCase::patient_changed_after_closing);
   }
+  hospital.patients.insert(patient);
+  // The centre that stored this text may have sent it by itself, under the identity that it knew.
+  if (std::holds_alternative<FileReport>(entry.command))
+    hospital.addressed.insert_range(hospital.patients);
   for (const Delivery& row : exam.deliveries) {
     if (row.has_report() && !row.chart && !withdraws_report(exam, row.version))
       hospital.addressed.insert(patient);
+    // A recall is a result in that chart too.
+    if (row.kind() == DeliveryKind::recall && !row.chart) hospital.addressed.insert(patient);
   }
   for (const Delivery& row : exam.deliveries) {
     if (!hospital.is_followed || row.issued != entry.state.scalars().index ||
@@ -271,8 +293,9 @@ void LedgerRules::follow_patient(const Entry& entry, const Exam& exam, Hospital&
 
 /// Once nothing is pending or under review, each feed holds what the room has.
 void LedgerRules::check_last_message(const Entry& entry, const Exam& exam, Hospital& hospital) {
+  const bool recalls = entry.state.scalars().level >= Level{13};
   const bool is_under_review =
-      (exam.stops.unreviewed | exam.stops.unacked).contains(Concern::patient) &&
+      !recalls && (exam.stops.unreviewed | exam.stops.unacked).contains(Concern::patient) &&
       !is_ended_unread(exam.state);
   if (!hospital.is_followed || is_under_review || has(exam.flags, ExamFlag::moved) ||
       !std::ranges::all_of(exam.deliveries, is_acknowledged_row))
@@ -285,11 +308,17 @@ void LedgerRules::check_last_message(const Entry& entry, const Exam& exam, Hospi
     const Feed& feed = hospital.feeds[recipient];
     require(!find_row(exam, protocol_message, recipient) || feed.protocol == exam.protocol_version,
             "I27", "the hospital has an outdated protocol", exam, index);
+    // An exam that has had more charts than it can list leaves the others to a regulator.
+    const bool is_with_regulator = exam.former_charts.size() == former_charts_max &&
+                                   room::has_task(exam, TaskKind::wrong_chart);
     for (const auto& [patient, version] : feed.charts) {
-      require(!patient || (!is_withdrawn && !hospital.other_persons.contains(patient)), "I29",
-              "a chart keeps a report that is withdrawn or another person's", exam, index);
+      require(!patient || is_with_regulator ||
+                  (!is_withdrawn && !hospital.other_persons.contains(patient)),
+              "I29", "a chart keeps a report that is withdrawn or another person's", exam, index);
     }
-    if (!newest || is_withdrawn) continue;
+    const bool awaits_author = recalls && room::has_task(exam, TaskKind::ack_change) &&
+                               std::ranges::any_of(exam.reports, &Report::is_recalled);  // T74
+    if (!newest || is_withdrawn || awaits_author) continue;
     const auto own = feed.charts.find(exam.request.patient_key);
     require(own != feed.charts.end() && own->second == newest && feed.by_order == newest, "I27",
             "the patient's chart lacks the current report", exam, index);
@@ -300,11 +329,13 @@ void LedgerRules::check_last_message(const Entry& entry, const Exam& exam, Hospi
                                          : SafetyCase::filed_after_move);
 }
 
-/// Adds the rows, as "version/recipient/chart/state/fault@issued", and the timeline.
 void LedgerRules::require(bool holds, const char* invariant, const char* what, const Exam& exam,
                           LogIndex index) {
-  if (holds) return;
-  std::string text = what + std::string(exam.local.room ? ", in a local room; rows" : "; rows");
+  if (!holds) findings_.add(invariant, what + ledger_history(exam), index, exam.id);
+}
+
+std::string ledger_history(const Exam& exam) {
+  std::string text = exam.local.room ? ", in a local room; rows" : "; rows";
   for (const Delivery& row : exam.deliveries) {
     text += " " + std::to_string(row.version.value);
     for (const int part : {int{row.recipient}, int{row.chart}, static_cast<int>(row.state),
@@ -312,11 +343,13 @@ void LedgerRules::require(bool holds, const char* invariant, const char* what, c
       text += "/" + std::to_string(part);
     text += "@" + std::to_string(row.issued.value);
   }
+  text += "; tasks";
+  for (const Task& task : exam.tasks) text += " " + std::string(name_of(task.kind));
   text += "; timeline";
   for (const TimelineItem& item : exam.timeline)
     text += " " + std::to_string(item.index.value) + ":" +
             std::string(name_of(static_cast<EventKind>(item.event)));
-  findings_.add(invariant, std::move(text), index, exam.id);
+  return text;
 }
 
 }  // namespace vigie::sim

@@ -22,6 +22,9 @@ namespace vigie::sim {
 
 enum class SafetyCase;
 
+/// The exam's rows, as "version/recipient/chart/state/fault@issued", its tasks and its timeline.
+std::string ledger_history(const Exam& exam);
+
 class LedgerRules {
  public:
   /// An entry that a room has just applied.
@@ -63,6 +66,7 @@ class LedgerRules {
   struct Hospital {
     std::map<std::uint8_t, Feed> feeds;
     PatientKey patient;
+    std::set<PatientKey> patients;       ///< all that the exam has had
     std::set<PatientKey> addressed;      ///< a report has been pending for them
     std::set<PatientKey> other_persons;  ///< among those
     bool is_followed = true, is_imported = false;

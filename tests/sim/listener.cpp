@@ -4,6 +4,7 @@
 
 #include "actors/core/room/exam_lookup.hpp"
 #include "messages/types/protocol/batch.hpp"
+#include "tests/sim/hospital_orders.hpp"
 
 namespace vigie::sim {
 namespace {
@@ -13,6 +14,19 @@ const Exam* exam_of_order(const actors::Host* host, const OrderKey& key) {
   const room::State& state = host->room().state();
   const room::OrderRecord* order = state.order_of(room::order_hash(key));
   return order ? state.exams().find(order->exam) : nullptr;
+}
+
+/// A change that the hospital sends unassessed is compared with the exam in the room that gets it.
+Command planned_for(const actors::Host* host, const Command& command) {
+  const auto* change = std::get_if<Amend>(&command);
+  if (!change || change->assessment.impact != Impact::unassessed) return command;
+  const Exam* exam = exam_of_order(host, change->request.key);
+  return assessed_change(change->request, exam ? *exam : Exam{});
+}
+
+/// The command was planned for an exam that has changed since.
+bool must_repeat(const Answer& answer) {
+  return client::is_temporary(answer.code) || answer.code == Errc::stale;
 }
 
 }  // namespace
@@ -50,11 +64,11 @@ void Listener::receive(const OrderKey& key, const Command& command, Done done) {
 }
 
 void Listener::to_shared(const OrderKey& key, const Command& command, Done done) {
-  Command proposed = command;
+  Command proposed = planned_for(centre_.host(), command);
   const room::Room& room = centre_.host()->room();
   if (room.level() >= Level{9} && chance_.percent(50)) {
     Batch batch;
-    batch.steps = {*batch_step(command)};
+    batch.steps = {*batch_step(proposed)};
     if (std::holds_alternative<Submit>(command) && chance_.percent(30)) {
       batch.steps.push_back(*batch_step(AcquisitionStarted{{{}, key}}));
       batch.steps.back().allows_progress = true;
@@ -63,16 +77,16 @@ void Listener::to_shared(const OrderKey& key, const Command& command, Done done)
     batch.found = room::fingerprint(room::look_up(room.state(), batch.lookups));
     proposed = std::move(batch);
   }
-  centre_.propose(std::move(proposed), [done](const Answer& answer) {
-    done(!client::is_temporary(answer.code) && answer.code != Errc::stale);
-  });
+  centre_.propose(std::move(proposed),
+                  [done](const Answer& answer) { done(!must_repeat(answer)); });
 }
 
 /// The exam may have been handed over since the lookup; the hospital then sends its message again.
 void Listener::to_local(const OrderKey& key, const Command& command, Done done) {
-  centre_.propose_locally(command, [this, key, command, done](const Answer& answer) {
-    if (answer.code == Errc::ok) town_.local.acknowledged(centre_.site, key, command);
-    done(!client::is_temporary(answer.code) && answer.code != Errc::unknown_exam &&
+  const Command planned = planned_for(centre_.local_host(), command);
+  centre_.propose_locally(planned, [this, key, planned, done](const Answer& answer) {
+    if (answer.code == Errc::ok) town_.local.acknowledged(centre_.site, key, planned);
+    done(!must_repeat(answer) && answer.code != Errc::unknown_exam &&
          answer.code != Errc::unknown_key_order);
   });
 }
@@ -83,14 +97,14 @@ void Listener::replay() {
   if (centre_.rooms()->status().state == LocalState::open || !centre_.host()->is_in_service())
     return;
   replaying_in_ = centre_.life();
-  centre_.propose(
-      stored.front().command, [this, &stored, sent = stored.front()](const Answer& answer) {
-        replaying_in_ = 0;
-        if (client::is_temporary(answer.code) || stored.empty() || stored.front() != sent) return;
-        stored.pop_front();
-        town_.local.count(LocalCase::message_replayed);
-        replay();
-      });
+  centre_.propose(planned_for(centre_.host(), stored.front().command),
+                  [this, &stored, sent = stored.front()](const Answer& answer) {
+                    replaying_in_ = 0;
+                    if (must_repeat(answer) || stored.empty() || stored.front() != sent) return;
+                    stored.pop_front();
+                    town_.local.count(LocalCase::message_replayed);
+                    replay();
+                  });
 }
 
 }  // namespace vigie::sim

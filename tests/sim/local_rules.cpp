@@ -160,7 +160,9 @@ void LocalRules::follow_examination(const room::State& shared, const Exam& exam)
     both.has_task |=
         one && (has_conflict_task(*one) || room::has_task(*one, TaskKind::phoned_before));
     const bool may_be_erased = id && !one && shared.forgotten().changed;
-    both.is_judged |= is_new && (may_be_erased || shared.scalars().level < Level{10});
+    const bool is_other_examination = one && one->stops.count > 0;
+    both.is_judged |=
+        is_new && (may_be_erased || is_other_examination || shared.scalars().level < Level{10});
   }
   check_examination(both);
 }
@@ -188,7 +190,8 @@ void LocalRules::check_import(const room::State& shared, const Exam& exam) {
   const bool counts_as_delivered =
       current != exam.reports.end() &&
       std::ranges::any_of(exam.deliveries, [&](const Delivery& line) {
-        return line.version == current->version && line.state == DeliveryState::acked;
+        return line.version == current->version && line.state == DeliveryState::acked &&
+               !line.chart;  // a suspended report keeps its row for the former patient
       });
   if (counts_as_delivered && !delivered_finals_.contains(current->id)) {
     findings_.add("I11", "an imported report counts as delivered, but never arrived as final",
@@ -263,7 +266,13 @@ void LocalRules::observe_parked(const room::State& shared) {
 // What was acknowledged.
 
 void LocalRules::acknowledged(SiteId site, const OrderKey& key, const Command& command) {
-  messages_.push_back({site, room::order_hash(key), command});
+  if (const auto* change = std::get_if<Amend>(&command)) {  // the newest side must arrive
+    if (!change->assessment.concerns.contains(Concern::side)) return;
+    std::erase_if(messages_, [&](const Message& older) {
+      return older.order == room::order_hash(key) && std::holds_alternative<Amend>(older.command);
+    });
+  }
+  messages_.push_back({site, room::order_hash(key), key.number, command});
 }
 
 void LocalRules::report_sent(SiteId site, ReportId report, ExamId exam, ReportKind kind) {
@@ -325,7 +334,7 @@ void LocalRules::check_end(const std::set<SiteId>& still_alone) {
     if (still_alone.contains(message.site)) continue;
     findings_.add("I7",
                   "a local room acknowledged " + std::string(name_of(message.command)) +
-                      ", which did not reach the shared room",
+                      " for order " + message.number + ", which did not reach the shared room",
                   {}, {}, message.site);
   }
   for (const ReportId id : reports_under_way_) {

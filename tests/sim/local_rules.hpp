@@ -85,6 +85,7 @@ class LocalRules {
   struct Message {
     SiteId site;
     Bits128 order;
+    std::string number;  ///< of the order
     Command command;
   };
   struct LocalReport {

@@ -78,13 +78,24 @@ class LocalSession {
     if (exam->state == ExamState::offered) return caller_.send(AcceptOffer{held.exam, held.epoch});
     if (has(exam->flags, ExamFlag::cancel_asked) && chance_.percent(50))
       return caller_.send(AnswerCancel{held.exam, true, "agreed"});
+    if (std::exchange(was_stopped_, false) ||
+        (awaits_answer_to_change(*exam) && chance_.percent(5)))
+      return acknowledge_change(*exam);
     if (!chance_.percent(town_.calm ? 40 : 15)) return;
+    if (!town_.calm && exam->state == ExamState::reading && chance_.percent(20))
+      return caller_.send(Preliminary{held.exam, held.epoch, {chance_.draw() | 1}, "wet read"});
     if (!town_.calm && exam->urgency > Urgency::p1 && chance_.percent(10))
       return caller_.send(
           AskRead{held.exam, Purpose::region, Skill::general, Region::head, {}, true, "trauma"});
     if (town_.calm || !chance_.percent(8)) return sign(held);
     released_ = held;
     caller_.send(Release{held.exam, held.epoch, "interrupted"});
+  }
+
+  void acknowledge_change(const Exam& exam) {
+    const Request& order = exam.request;
+    caller_.send(AckChange{
+        {exam.id, {}}, order.modality, order.side, order.procedure, exam.stops.revision()});
   }
 
   void find_work(const actors::Host& local, bool is_returning) {
@@ -121,7 +132,8 @@ class LocalSession {
       if (code == Errc::ok) signed_ = exam;
       // None of these adds a report: the room has the text, or asks for it again.
       const Why why = answer.reason.why;
-      if ((is_repeat && answer.duplicate) || why == Why::countersigned ||
+      was_stopped_ = why == Why::request_changed;
+      if ((is_repeat && answer.duplicate) || was_stopped_ || why == Why::countersigned ||
           why == Why::reviewed_text_changed)
         return;
       if (code == Errc::ok || code == Errc::stale || code == Errc::already_final ||
@@ -147,6 +159,7 @@ class LocalSession {
   Chance chance_;
   Caller caller_;
   std::set<ExamId> sent_for_;
+  bool was_stopped_ = false;            ///< by a change that they had not acknowledged
   ExamId signed_;                       ///< the last one, until it gets an addendum
   std::optional<Assignment> released_;  ///< given back, and perhaps signed all the same
 };

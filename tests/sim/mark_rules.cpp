@@ -17,6 +17,10 @@ const CriticalMark* find_mark(const Exam& exam, const CriticalMark& mark) {
   return found;
 }
 
+bool has_room_lines(const std::string& text) {
+  return text.contains("(RPPS ") || text.contains("COMPTE RENDU INCOMPLET");
+}
+
 bool awaits_hospital(const Exam& exam, const CriticalMark& mark) {
   return has(exam.flags, ExamFlag::critical) && !mark.is_settled;
 }
@@ -39,28 +43,45 @@ bool waits_beside_closed_exam(const room::State& state, ExamId exam, const Criti
 
 }  // namespace
 
-bool TextRules::settles(const Step& step, const CriticalMark& mark) {
+bool TextRules::settles(const Step& step, const CriticalMark& mark, LogIndex oldest) {
   if (step.imported) {
     return std::ranges::any_of(step.imported->critical_marks, [&](const CriticalMark& local) {
       return local.finding == mark.finding && local.text == mark.text &&
              !awaits_hospital(*step.imported, local);
     });
   }
+  const auto covers = [&](LogIndex seen) {
+    if (seen) return seen >= mark.index;
+    // T76: without `seen`, the sender knows only the oldest open mark and their own.
+    return step.entry.state.scalars().level < Level{13} || mark.index == oldest ||
+           mark.author == step.sender->person;
+  };
   if (const TellResult* call = step.done<TellResult>()) {
-    if (call->seen) return call->seen >= mark.index;
-    return step.sender->role != Role::reader || step.sender->person == mark.author;
+    const bool may_know = step.sender->role != Role::reader || step.sender->person == mark.author;
+    return (call->seen || may_know) && covers(call->seen);
   }
-  if (const AckCritical* ack = step.done<AckCritical>())
-    return !ack->seen || ack->seen >= mark.index;
-  if (!step.closes(TaskKind::critical_result)) return false;
-  const LogIndex seen = step.done<CloseTask>()->seen;
-  return !seen || seen >= mark.index;
+  if (const AckCritical* ack = step.done<AckCritical>()) return covers(ack->seen);
+  return step.closes(TaskKind::critical_result) && covers(step.done<CloseTask>()->seen);
 }
 
 void TextRules::expect_mark(const Step& step, CriticalMark mark, Family& family) {
   if (!family.known_marks.emplace(mark.finding, mark.text).second) return;
   const Exam* exam = step.find(step.parent);
   if (!exam && waits_beside_closed_exam(step.entry.state, step.parent, mark)) return;
+  // The room removes or quotes its own lines in a copied report, which changes the text's hash.
+  if (exam && step.sent && has_room_lines(step.sent->report.text)) {
+    for (const CriticalMark& one : exam->critical_marks) {
+      if (one.finding == mark.finding && one.author == mark.author) mark.text = one.text;
+    }
+    // A colleague may have raised it with the same copy.
+    const Exam* reading = step.find(step.sent->reading);
+    const auto take_hash = [&](const Report& text) {
+      if (text.id == step.sent->report.id && text.index == step.index())
+        mark.text = room::hash_of(text.text);
+    };
+    if (reading) std::ranges::for_each(reading->held_texts, take_hash);
+    if (reading && reading != exam) std::ranges::for_each(reading->reports, take_hash);
+  }
   const CriticalMark* raised = exam ? find_mark(*exam, mark) : nullptr;
   if (!raised) return fail(step, "the mark \"" + mark.finding + "\" has not reached the exam");
   if (raised->index < step.index()) return;
@@ -73,7 +94,9 @@ void TextRules::expect_mark(const Step& step, CriticalMark mark, Family& family)
 }
 
 void TextRules::check_marks(const Step& step, Family& family) {
-  std::erase_if(family.marks, [&](const CriticalMark& mark) { return settles(step, mark); });
+  const LogIndex oldest = family.marks.empty() ? LogIndex{} : family.marks.front().index;
+  std::erase_if(family.marks,
+                [&](const CriticalMark& mark) { return settles(step, mark, oldest); });
   count(SafetyCase::mark_outlasts_call, step.done<TellResult>() && !family.marks.empty());
   if (step.imported) {
     for (const CriticalMark& mark : step.imported->critical_marks) {

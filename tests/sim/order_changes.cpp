@@ -1,5 +1,6 @@
 // What an HL7 listener proposes from level 10 on: assessed changes, memos, refused orders and late
 // rejections. And an assistant who answers them, sometimes from an outdated screen.
+#include "tests/sim/hospital_orders.hpp"
 #include "tests/sim/periodic_caller.hpp"
 
 namespace vigie::sim {
@@ -21,9 +22,8 @@ class ChangeAssistant final : public PeriodicCaller {
   }
 
   void change(const Exam& exam) {
-    Amend amend{exam.request, "XO"};
-    amend.request.patient_key = {};
-    amend.request.flags = ExamFlag::none;
+    Amend amend{without_patient_and_procedure(exam.request), "XO"};
+    amend.request.side = Side::none;
     const auto concern =
         chance_.percent(50) ? Concern::hazard : static_cast<Concern>(chance_.below(14));
     amend.assessment.add(chance_.percent(30) ? Impact::quiet : Impact::stop, concern);

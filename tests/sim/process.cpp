@@ -183,9 +183,11 @@ void Process::add(actors::RoomInput input) {
   batch_->push_back(std::move(input));
 }
 
-void Process::peer_frame(SiteId from, std::string bytes, const Promise& promise) {
+void Process::peer_frame(SiteId from, std::string bytes, const Promise& promise,
+                         Level peers_level) {
   auto decoded = codec::decode_peer(bytes);
   if (!decoded || decoded->header.site != from) return;
+  decoded->header.level = host_ ? std::max(peers_level, host_->room().level()) : peers_level;
   watch_.peer_frame(from, site_, *decoded, promise);
   add(actors::PeerInput{from, std::move(*decoded)});
 }

@@ -41,7 +41,8 @@ class Process final : public actors::Ports {
   ~Process() override;
 
   // What arrives. Acted upon by run().
-  void peer_frame(SiteId from, std::string bytes, const Promise& promise);
+  /// @param peers_level The sender appears to run a release with that level, so the room keeps it.
+  void peer_frame(SiteId from, std::string bytes, const Promise& promise, Level peers_level);
   void peer_link(SiteId other, bool up) { add(actors::PeerChange{other, up}); }
   void client_frame(Connection connection, const PublicKey& key, const std::string& bytes);
   void client_gone(Connection connection);

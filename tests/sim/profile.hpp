@@ -1,6 +1,7 @@
 // What a world is like: timings, delays, how bad its network and its disks are, what befalls it.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <set>
@@ -9,6 +10,7 @@
 #include <vector>
 
 #include "messages/types/base/time.hpp"
+#include "messages/types/protocol/wire.hpp"
 #include "tests/sim/world.hpp"
 
 namespace vigie::sim {
@@ -64,7 +66,16 @@ struct Options {
   std::string directed;            ///< name of a directed run; empty: random faults
   bool people_stop = false;        ///< the liveness mode (stopped_people.hpp)
   std::string hidden_wait;         ///< in that mode, as if the table of waits lacked this row
+  Level level = level_max;         ///< the highest that the run reaches
+  Time upgraded_at = 0;            ///< in a random run, run() sets it from the seed
 };
+
+/// That of release 0.4.0.
+inline constexpr Level previous_level{12};
+/// The highest level that the nodes can apply at that time.
+inline Level level_at(const Options& options, Time now) {
+  return now < options.upgraded_at ? std::min(previous_level, options.level) : options.level;
+}
 
 /// Three of four seeds work alone often.
 LocalRoom local_room_of(const Options& options);

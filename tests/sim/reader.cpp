@@ -2,6 +2,7 @@
 // laptop in the middle and signs late; walks to another centre; logs in a second time elsewhere and
 // leaves the first screen standing; presses what an old page still shows; settles late reports.
 #include "messages/types/protocol/assignment_events.hpp"
+#include "messages/workflow/side_check.hpp"
 #include "tests/sim/any_command.hpp"
 #include "tests/sim/screen.hpp"
 #include "tests/sim/town.hpp"
@@ -51,6 +52,11 @@ class Reader final : public Person {
   bool do_otherwise();
   void come_back_to(const Hand& hand, const Answer& answer);
   void after_signing(ExamId exam);
+  void acknowledge_change(ExamId exam);
+  Command as_sent(auto text) {
+    text.revision = revisions_[text.exam];
+    return as_sent_by(person(), std::move(text));
+  }
   void log_out();
   void later(Kind kind, Time after) {
     if (dozing_) return;
@@ -62,9 +68,10 @@ class Reader final : public Person {
   std::vector<std::unique_ptr<Screen>> screens_;  ///< the last one is sat at
   ExamId exam_;
   Epoch epoch_, given_up_;
-  ExamId last_exam_;  ///< of epoch_, had in hand still or not
-  Hand old_;          ///< what was had before that
-  bool drafted_ = false;
+  ExamId last_exam_;                           ///< of epoch_, had in hand still or not
+  Hand old_;                                   ///< what was had before that
+  std::map<ExamId, std::uint32_t> revisions_;  ///< as the screen showed them
+  bool drafted_ = false, was_asked_side_ = false;
   ExamId aside_;            ///< set aside for a P0
   int awaited_ = 0;         ///< times that what must be read first was not
   bool dozing_ = false;     ///< looks away, and touches nothing
@@ -118,6 +125,8 @@ void Reader::see(Screen& s, const Event& event) {
   }
   const bool is_back = event.kind == EventKind::report_returned && is_in_hand(event.state);
   if (is_back && &s == &screen()) given(event);
+  const bool is_changed = event.kind == EventKind::procedure_changed && event.exam == exam_;
+  if (is_changed && &s == &screen() && chance_.percent(40)) acknowledge_change(exam_);
   if (event.kind == EventKind::report_late && &s == &screen()) settle_late(event);
   if (!is_taken_away(event.kind) || (event.exam && event.exam != s.held && event.exam != exam_))
     return;
@@ -150,6 +159,7 @@ void Reader::given(const Event& event) {
   const bool same = epoch_ == event.epoch;
   if (!same) old_ = {last_exam_, epoch_};
   if (!same && old_.exam == event.exam && !town_.calm && chance_.percent(60)) press_old_page(old_);
+  if (!same && event.card) revisions_[event.exam] = event.card->revision;
   last_exam_ = exam_ = event.exam;
   epoch_ = event.epoch;
   if (!same) drafted_ = false, awaited_ = 0;
@@ -254,7 +264,7 @@ void Reader::finish_now() {
   if (roll >= 25 && roll < 45 && do_otherwise()) return;
   if (roll < 25 && !drafted_) {
     drafted_ = true;
-    c.send(Preliminary{exam_, epoch_, ReportId{chance_.draw() | 1}, "wet read"});
+    c.send(as_sent(Preliminary{exam_, epoch_, ReportId{chance_.draw() | 1}, "wet read"}));
     return later(finish, chance_.around(10 * second));
   }
   sign();
@@ -263,13 +273,16 @@ void Reader::finish_now() {
 void Reader::sign() {
   Sign report{exam_, epoch_, ReportId{chance_.draw() | 1}, usual_text(person(), exam_),
               chance_.percent(8) ? "embolism" : ""};
+  if (exam_.value % 6 == 0) report.text += ", fracture à gauche";
+  if (was_asked_side_)
+    report.side_check.confirmed = presentation::confirmation_token(Side::right, report.text);
   if (const actors::Host* host = town_.centre(screen().caller.door()).host())
     add_shown_readings(chance_, host->room().state(), report);
   give_up();
-  screen().caller.send(report, [this, hand = Hand{exam_, epoch_}](const Answer& answer) {
+  screen().caller.send(as_sent(report), [this, hand = Hand{exam_, epoch_}](const Answer& answer) {
     come_back_to(hand, answer);
   });
-  if (chance_.percent(5)) screen().caller.send(report);  // pressed twice
+  if (chance_.percent(5)) screen().caller.send(as_sent(report));  // pressed twice
   exam_ = {};
 }
 
@@ -320,8 +333,11 @@ bool Reader::do_otherwise() {
 /// times, as a program of release 0.3.0 does.
 void Reader::come_back_to(const Hand& hand, const Answer& answer) {
   if (answer.code == Errc::ok && !answer.duplicate) after_signing(hand.exam);
-  const bool is_unsent =
-      answer.code == Errc::wrong_state || answer.reason.why == Why::reviewed_text_changed;
+  const bool is_outdated = answer.reason.why == Why::request_changed;
+  if (is_outdated) acknowledge_change(hand.exam);
+  was_asked_side_ = answer.reason.why == Why::side_unconfirmed;
+  const bool is_unsent = is_outdated || answer.code == Errc::wrong_state ||
+                         answer.reason.why == Why::reviewed_text_changed;
   if (!is_unsent || exam_ || epoch_ != hand.epoch) return;
   if (answer.reason.why == Why::kept_preliminary && number_ % 4 != 0) return;
   exam_ = hand.exam;
@@ -334,14 +350,25 @@ void Reader::come_back_to(const Hand& hand, const Answer& answer) {
   later(finish, 6 * second + chance_.around(10 * second));
 }
 
+/// The reader looks at the order as their centre has it.
+void Reader::acknowledge_change(ExamId id) {
+  const actors::Host* host = town_.centre(screen().caller.door()).host();
+  const Exam* exam = host ? host->room().state().exams().find(id) : nullptr;
+  if (!exam) return;
+  const Request& order = exam->request;
+  const std::uint32_t revision = revisions_[id] = exam->stops.revision();
+  const AckChange ack{{id, {}}, order.modality, order.side, order.procedure, revision};
+  screen().caller.send(as_sent_by(person(), ack));
+}
+
 void Reader::after_signing(ExamId exam) {
   if (town_.calm || !chance_.percent(12)) return;
   static constexpr ReportKind kinds[] = {ReportKind::addendum, ReportKind::correction,
                                          ReportKind::withdrawal};
   ReviseReport more{exam, ReportId{chance_.draw() | 1}, kinds[chance_.below(3)], "besides"};
   if (chance_.percent(20)) more.critical = "dissection";
-  screen().caller.send(more);
-  if (chance_.percent(10)) screen().caller.send(more);
+  screen().caller.send(as_sent(more));
+  if (chance_.percent(10)) screen().caller.send(as_sent(more));
 }
 
 /// For a coffee: Detach, and free again by the next Attach.
@@ -372,6 +399,8 @@ void Reader::on_event(std::uint32_t kind, std::uint64_t value) {
     if (value != plan_ && value != 0) return;
     if (screen().caller.is_lost() && screens_.size() < 8) log_in(screen().caller.place());
     if (chance_.percent(30)) screen().caller.ask_again();
+    if (!town_.calm && screen().caller.is_live())
+      attend_to_changes(town_, chance_, screen().caller);
     if (!exam_ && screen().caller.is_live()) {
       if (value == 0 && !town_.calm && chance_.percent(3)) return log_out();
       screen().caller.send(SetReader{

@@ -78,14 +78,15 @@ std::set<std::uint32_t> numbers_of(const std::string& text) {
 }
 
 std::string replay_command(const Options& o) {
+  const std::string level = o.level == level_max ? "" : " --level " + std::to_string(o.level.value);
   if (o.people_stop) {
-    return "vigie-sim --liveness --seed " + std::to_string(o.seed) +
+    return "vigie-sim --liveness --seed " + std::to_string(o.seed) + level +
            (o.hidden_wait.empty() ? "" : " --hide-wait " + o.hidden_wait);
   }
   char hours[32];
   std::snprintf(hours, sizeof hours, "%.9g", static_cast<double>(o.faults_for) / (60 * minute));
   std::string command = "vigie-sim --seed " + std::to_string(o.seed) + " --profile " +
-                        std::string(o.profile.name) + " --sites " + std::to_string(o.sites);
+                        std::string(o.profile.name) + " --sites " + std::to_string(o.sites) + level;
   if (!o.directed.empty()) return command + " --directed " + o.directed;
   command += std::string(" --hours ") + hours;
   if (o.leader_kills_only) command += " --leader-kills";

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "actors/core/room/rules/reports.hpp"
 #include "messages/codec/proposal_codec.hpp"
 #include "messages/types/protocol/assignment_events.hpp"
+#include "tests/sim/entry_trace.hpp"
 
 namespace vigie::sim {
 namespace {
@@ -60,7 +62,10 @@ void SafetyRules::replay(Replay& copy, const actors::Host& host) {
   if (host.room().applied() <= copy.checked) return;
   copy.checked = host.room().applied();
   const replica::Log& log = host.replica().log();
-  if (copy.room.applied() < log.base()) return check_all(host.room().state());
+  if (copy.room.applied() < log.base()) {
+    bases_.stop_following(host.room().state());
+    return check_all(host.room().state());
+  }
   while (copy.room.applied() < copy.checked) {
     const LogEntry& entry = log.at(next(copy.room.applied()));
     room::Effects effects;
@@ -78,11 +83,13 @@ void SafetyRules::replay(Replay& copy, const actors::Host& host) {
   }
 }
 
-Answer SafetyRules::apply(room::Room& room, FedTime at, const Proposal& proposal,
+Answer SafetyRules::apply(room::Room& room, FedTime at, const Proposal& sent,
                           room::Effects& effects) {
   const Level before = room.level();
-  const BeforeCommand previous = before_command(room.state(), proposal);
-  Answer answer = room.apply(next(room.applied()), at, proposal, effects);
+  const BeforeCommand previous = before_command(room.state(), sent);
+  Answer answer = room.apply(next(room.applied()), at, sent, effects);
+  findings_.world().describe([&] { return describe_entry(room.state(), sent, answer, effects); });
+  const Proposal proposal = with_quoted_headings(sent);
   const room::State& state = room.state();
   std::set<ExamId> parents;
   const auto add = [&](ExamId id) {
@@ -102,6 +109,7 @@ Answer SafetyRules::apply(room::Room& room, FedTime at, const Proposal& proposal
     check_all(state);
   const LedgerRules::Entry entry{state, proposal.command, answer, effects};
   texts_.check(entry, proposal.session, parents);
+  bases_.check(entry, proposal.session, parents);
   ledger_.check(entry, std::move(parents));
   check_instruction_is_recorded(entry, previous);
   check_receipts(entry, previous);
@@ -152,6 +160,8 @@ void SafetyRules::follow_review(const room::State& state, const Exam& review, co
   }
   for (const Report& report : review.reports) {
     if (!report.version) continue;
+    if (std::ranges::contains(parent.countersignatures, report.id, &Countersignature::report))
+      countersigned_texts_.insert(report.text);
     const auto [texts, is_new] = reviewed_.try_emplace(report.id, last.shown);
     if (!texts->second.insert(report.text).second && !is_new) continue;
     for (const std::string& text : texts->second) reviewed_lines_.merge(written_lines(text));
@@ -184,7 +194,10 @@ void SafetyRules::check_versions(const room::State& state, const Exam& exam) {
     if (is_first && was_adopted_by_autonomous_reader(state.directory(), exam)) continue;
     count(is_first ? SafetyCase::signature_reviewed : SafetyCase::revision_reviewed, true);
     count(SafetyCase::local_review, state.local_room() != 0);
-    if (reviewed_texts(state, exam).contains(report.text)) continue;
+    const bool is_approved = state.scalars().level >= Level{13}
+                                 ? countersigned_texts_.contains(report.text)
+                                 : reviewed_texts(state, exam).contains(report.text);
+    if (is_approved) continue;
     fail("I24",
          "version " + std::to_string(report.version.value) + ", by supervised reader " +
              std::to_string(report.author.value) + ", was not reviewed",
@@ -204,6 +217,11 @@ void SafetyRules::check_split_version(const room::State& state, const Exam& exam
       if (!is_adopted && is_supervised_reader(directory, region.text.author))
         supervised.merge(written_lines(region.text.text));
     }
+    // Two readers can write the same words.
+    for (const RegionText& region : exam.regions) {
+      if (is_supervised_reader(directory, region.text.author)) continue;
+      for (const std::string& line : written_lines(region.text.text)) supervised.erase(line);
+    }
   } else if (is_supervised_reader(directory, version.author)) {
     supervised = all;
   }
@@ -213,6 +231,8 @@ void SafetyRules::check_split_version(const room::State& state, const Exam& exam
   }
   count(SafetyCase::region_reviewed, !supervised.empty());
   for (const std::string& line : supervised) {
+    // Level 12 cuts a quoted notice out of its line.
+    if (line.starts_with("> ") && state.scalars().level < Level{13}) continue;
     if (all.contains(line) && !reviewed_lines_.contains(line))
       fail("I24", "a split report has the unreviewed line \"" + line + '"', state, exam.id);
   }
@@ -270,15 +290,36 @@ void SafetyRules::follow_repeats(const Exam& exam, PersonId author, const Revise
   }
 }
 
+/// A full list of held texts drops the oldest one that a reply has returned to its author.
+void SafetyRules::follow_returned_texts(const Exam& exam) {
+  const auto oldest = std::ranges::find_if(exam.held_texts, &Report::settled);
+  const ReportId before = std::exchange(oldest_returned_[exam.id],
+                                        oldest == exam.held_texts.end() ? ReportId{} : oldest->id);
+  if (exam.held_texts.size() >= room::held_texts_max &&
+      !std::ranges::contains(exam.held_texts, before, &Report::id))
+    displaced_.insert(before);
+}
+
 void SafetyRules::note_if_held(const room::State& state, const Proposal& proposal) {
   const auto* forwarded = std::get_if<FileReport>(&proposal.command);
   const room::Session* session = state.sessions().find(proposal.session);
   const PersonId author = forwarded ? forwarded->author : session ? session->person : PersonId{};
   const auto note = [&]<class Sent>(const Sent& sent) {
     const Exam* exam = state.exams().find(state.resolve(sent.exam));
-    if (!exam || std::ranges::count(exam->held_texts, sent.text, &Report::text) == 0) return;
-    if constexpr (std::is_same_v<Sent, ReviseReport>) follow_repeats(*exam, author, sent);
-    held_texts_[sent.report] = sent.text;
+    if (!exam) return;
+    // The room removes its own notice from a text that was copied from a split report.
+    const auto held = std::ranges::find_if(exam->held_texts, [&](const Report& one) {
+      return one.text == sent.text ||
+             (one.id == sent.report && written_lines(one.text) == written_lines(sent.text));
+    });
+    if (held == exam->held_texts.end()) return;
+    follow_returned_texts(*exam);
+    if constexpr (std::is_same_v<Sent, ReviseReport>) {
+      follow_repeats(*exam, author, sent);
+      // T78: the next withdrawal that waits replaces this one.
+      if (sent.kind == ReportKind::withdrawal) repeated_signatures_.insert(sent.report);
+    }
+    held_texts_[sent.report] = held->text;
   };
   if (const auto* sign = std::get_if<Sign>(&proposal.command)) note(*sign);
   if (const auto* revise = std::get_if<ReviseReport>(&proposal.command)) note(*revise);
@@ -310,6 +351,7 @@ bool SafetyRules::is_absorbed(ReportId report) const {
 void SafetyRules::count_refusal(const room::State& state, const Answer& answer) {
   const Why why = answer.reason.why;
   count(SafetyCase::request_changed, why == Why::request_changed);
+  count(SafetyCase::withdrawal_waits, why == Why::withdrawal_needs_senior);
   count(SafetyCase::lowering_refused, why == Why::follows_parent);
   if (why != Why::kept_preliminary && why != Why::awaits_review) return;
   const Exam* exam = state.exams().find(answer.exam);

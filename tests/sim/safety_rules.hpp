@@ -1,8 +1,9 @@
-// The safety rules of levels 11 and 12, in the shared room and in local rooms. They read the exams'
+// The safety rules of levels 11 to 13, in the shared room and in local rooms. They read the exams'
 // records and call none of the room's predicates.
 //
 //   I24   a supervised reader's text becomes a version, other than a withdrawal, only after an
-//         autonomous reader has signed a review that showed it, or has adopted it
+//         autonomous reader has countersigned or adopted it; below level 13, any signed review that
+//         showed it counts
 //   I25   an exam whose report was withdrawn has a new report, an open replacement reading or the
 //         task new_report, and is archived only with a new report
 //   I26   a reading that blocks its parent is at least as urgent as the parent
@@ -18,6 +19,7 @@
 
 #include "actors/core/room/room.hpp"
 #include "actors/host/host.hpp"
+#include "tests/sim/basis_rules.hpp"
 #include "tests/sim/findings.hpp"
 #include "tests/sim/ledger_rules.hpp"
 #include "tests/sim/text_rules.hpp"
@@ -27,7 +29,7 @@ namespace vigie::sim {
 // clang-format off
 #define VIGIE_SIM_EACH_KIND(X, what)                                                           \
   X(report_##what) X(ending_##what) X(preliminary_##what) X(protocol_##what)                   \
-  X(not_cancelled_##what) X(chart_withdrawal_##what)
+  X(not_cancelled_##what) X(chart_withdrawal_##what) X(recall_##what)
 #define VIGIE_SIM_SAFETY_CASES(X)                                                              \
   X(signature_waits) X(revision_waits) X(signature_reviewed) X(revision_reviewed)              \
   X(other_text_after_review) X(request_changed) X(withdrawn_with_task_only)                    \
@@ -44,10 +46,18 @@ namespace vigie::sim {
   X(revision_countersigned) X(split_countersigned) X(local_countersignature)                   \
   X(countersignature_stale) X(split_corrected) X(region_reviewed) X(answer_task_closed)        \
   X(second_opinion_sent) X(held_text_marked) X(late_text_marked) X(mark_outlasts_call)         \
-  X(region_imported) X(answer_imported) X(mark_imported)
+  X(region_imported) X(answer_imported) X(mark_imported)                                       \
+  X(side_changed_after_text) X(patient_changed_after_text) X(procedure_changed_after_text)     \
+  X(harmless_change_after_text) X(changed_back_after_text) X(changed_locally_after_text)       \
+  X(changed_with_report_pending) X(changed_with_listener_down) X(omitted_revision_held)        \
+  X(superseded_text_followed_up) X(confirmed_by_reader) X(confirmed_for_chart)                 \
+  X(confirmed_text_received) X(outdated_text_imported) X(level_rose_with_report_pending)       \
+  X(outdated_text_forwarded) X(typed_heading_received) X(side_question_held)                   \
+  X(side_question_sent) X(region_outdated) X(withdrawal_waits)
 // clang-format on
 
-/// The situations in which these rules, LedgerRules and TextRules can fail, for the floors.
+/// The situations in which these rules, LedgerRules, TextRules and BasisRules can fail, for the
+/// floors.
 enum class SafetyCase {
 #define X(name) name,
   VIGIE_SIM_SAFETY_CASES(X)
@@ -82,8 +92,11 @@ class SafetyRules {
   const std::map<ReportId, std::string>& held_texts() const { return held_texts_; }
   /// The room has these words under another id: in a split report, or as a countersigned draft.
   bool is_absorbed(ReportId report) const;
+  /// It was returned to its author, and newer unsent texts have taken its place.
+  bool was_displaced(ReportId report) const { return displaced_.contains(report); }
   const Counts& counts() const { return counts_; }
   LedgerRules& ledger() { return ledger_; }
+  BasisRules& bases() { return bases_; }
 
  private:
   using Texts = std::set<std::string>;
@@ -124,6 +137,7 @@ class SafetyRules {
   void check_withdrawal(const room::State& state, const Exam& exam);
   void check_urgency(const room::State& state, const Exam& child, const Exam& parent);
   void follow_repeats(const Exam& exam, PersonId author, const ReviseReport& sent);
+  void follow_returned_texts(const Exam& exam);
   void note_if_held(const room::State& state, const Proposal& proposal);
   void note_if_repeated(const room::State& state, const Command& command);
   void count_refusal(const room::State& state, const Answer& answer);
@@ -139,14 +153,17 @@ class SafetyRules {
   std::map<ReportId, Texts> reviewed_;  ///< by the reviewer's report, whose id an import keeps
   std::set<std::pair<ReportId, std::string>> versions_;  ///< checked where they first appeared
   Texts reviewed_lines_;  ///< of all exams, because a region outlives its review and changes rooms
-  Texts countersigned_drafts_;
+  Texts countersigned_drafts_, countersigned_texts_;
   std::set<ReportId> repeated_signatures_;
   std::map<ReportId, std::string> held_texts_;
+  std::map<ExamId, ReportId> oldest_returned_;
+  std::set<ReportId> displaced_;
   /// The other ids under which a held text was sent.
   std::map<std::pair<ReportId, PersonId>, std::set<ReportId>> repeats_;
   Counts counts_{};
   LedgerRules ledger_{findings_, counts_};
   TextRules texts_{findings_, counts_};
+  BasisRules bases_{findings_, counts_};
 };
 
 }  // namespace vigie::sim

@@ -144,7 +144,7 @@ Outcome Simulation::run() {
   }
   const linear::Findings found = judge();
   const SafetyRules::Counts storm =
-      run_command_storm(cluster_.world, findings_, options_.seed, 1 + options_.faults_for / minute);
+      run_command_storm(cluster_.world, findings_, options_, 1 + options_.faults_for / minute);
   Outcome out = outcome_of(cluster_, service_);
   out.storm = storm;
   out.judged = found.swept;
@@ -163,6 +163,7 @@ Outcome run_untimed(const Options& options) {
   VIGIE_ASSERT(options.directed.empty());
   Options random = options;
   random.local_room = local_room_of(options);
+  if (options.seed % 11 == 2) random.upgraded_at = options.faults_for / 2;
   return Simulation(random).run();
 }
 

@@ -59,6 +59,8 @@ class Staff final : public Person {
     if (town_.is_erratic && role_ != Role::site_lead && chance_.percent(20))
       return send_any_command(town_, chance_, caller_, house_);
     if (chance_.percent(25)) attend_to_calls(town_, chance_, caller_, house_);
+    if ((role_ == Role::regulator || role_ == Role::duty_head) && chance_.percent(15))
+      attend_to_changes(town_, chance_, caller_);
     switch (role_) {
       case Role::regulator:
         return regulate();
@@ -108,16 +110,7 @@ class Staff final : public Person {
     const ExamId exam = any([](const Row& row) { return row.tasks.contains("hand_over"); });
     if (exam) caller_.send(HandOver{{exam, {}}, kept, "morning"});
   }
-  void review_moves() {
-    for (const ExamId exam : std::set(town_.moved)) {
-      caller_.send(CloseTask{exam, TaskKind::review_change, "phoned"});
-      caller_.send(CloseTask{exam, TaskKind::ack_change, "phoned"}, [this, exam](const Answer& a) {
-        if (a.code != Errc::unauthorised) town_.moved.erase(exam);
-      });
-    }
-  }
   void close_task() {
-    if (role_ == Role::duty_head) review_moves();
     const ExamId closed = town_.tracks.board().closed_with_task();
     if (closed && role_ == Role::duty_head) {
       return caller_.send(CloseTask{closed, TaskKind::settle_late, "compared"});

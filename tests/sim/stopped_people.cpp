@@ -29,7 +29,9 @@ class StoppedPeople {
       : chance_(options.seed),
         world_(trace),
         shared_check_(findings_, outcome_.coverage, options.hidden_wait),
-        local_check_(findings_, outcome_.coverage, options.hidden_wait) {
+        local_check_(findings_, outcome_.coverage, options.hidden_wait),
+        storm_(world_, findings_, chance_, directory_with_default_rules(chance_),
+               mix_at(options.level)) {
     outcome_.seed = options.seed;
     storm_.on_entry = [this](const room::State& state, const room::Effects& effects) {
       ++outcome_.operations;
@@ -56,7 +58,15 @@ class StoppedPeople {
 
  private:
   using Place = CommandStorm::Place;
-  static constexpr CommandStorm::Mix mix{.hospitals = 2, .order_percent = 6, .urgent_percent = 70};
+  static constexpr std::uint32_t hospitals = 2;
+
+  static CommandStorm::Mix mix_at(Level level) {
+    return {.hospitals = hospitals,
+            .order_percent = 6,
+            .urgent_percent = 70,
+            .first_level = level,
+            .last_level = level};
+  }
 
   void run_history() {
     const std::int64_t steps = chance_.between(100, 700);
@@ -104,7 +114,7 @@ class StoppedPeople {
     if (roll < 20) return stop_if("person", [&](auto& one) { return one.person == chosen.person; });
     if (roll < 45) return stop_if("role", [&](auto& one) { return one.role == chosen.role; });
     if (roll < 80) return stop_if("everybody", [](auto&) { return true; });
-    const auto hospital = static_cast<std::uint32_t>(chance_.below(mix.hospitals));
+    const auto hospital = static_cast<std::uint32_t>(chance_.below(hospitals));
     for (const auto& [first, role] : CommandStorm::hospital_staff) storm_.stop(first + hospital);
     return "hospital";
   }
@@ -207,7 +217,7 @@ class StoppedPeople {
   Findings findings_{world_};
   Outcome outcome_;
   EscalationCheck shared_check_, local_check_;
-  CommandStorm storm_{world_, findings_, chance_, directory_with_default_rules(chance_), mix};
+  CommandStorm storm_;
   const bool renews_claims_ = chance_.percent(30);
   FedTime next_poll_;
 };

@@ -52,6 +52,21 @@ bool has_region_by(const Exam& exam, ExamId reading, PersonId author) {
   });
 }
 
+/// That reading's or author's own text, or else any other that has these words.
+const RegionText* stored_region(const Exam* exam, const auto& line) {
+  if (!exam) return nullptr;
+  const auto likeness = [&](const RegionText& one) {
+    const bool is_its_reading = (one.reading ? one.reading : exam->id) == line.reading;
+    return std::pair(one.text.author == line.author, is_its_reading);
+  };
+  const RegionText* found = nullptr;
+  for (const RegionText& one : exam->regions) {
+    if (has_line(one.text.text, line.words) && (!found || likeness(one) > likeness(*found)))
+      found = &one;
+  }
+  return found;
+}
+
 ExamId parent_or_self(const room::State& state, ExamId id) {
   const Exam* exam = state.exams().find(state.resolve(id));
   return exam && exam->parent ? exam->parent : state.resolve(id);
@@ -124,6 +139,9 @@ bool TextRules::is_superseded(const Step& step, const Line& line) {
       return std::ranges::count(local->reports, line.author, &Report::author) > 0;
     // The hospital has had the submitted text, and I15 covers an exam that two rooms have read.
     if (line.is_submitted) return !local->reports.empty();
+    // A person in the local room has discarded the outdated region.
+    const RegionText* region = stored_region(local, line);
+    if (region && region->text.settled) return true;
     return line.is_region && std::ranges::any_of(local->regions, [&](const RegionText& copy) {
              return copy.reading == line.reading && !has_line(copy.text.text, line.words) &&
                     copy.text.kind == ReportKind::final_;
@@ -138,8 +156,8 @@ bool TextRules::is_superseded(const Step& step, const Line& line) {
   if (line.place == Place::held) return is_own;
   if (sent.reading != step.parent) return false;
   if (line.is_submitted) return true;  // the exam's reader is shown its preliminary report
-  if (!line.is_region) return false;
-  const bool edits_whole_report = sent.report.text.find(" - LECTURE : ") != std::string::npos;
+  if (!line.is_region && line.place != Place::outdated) return false;
+  const bool edits_whole_report = sent.report.text.contains("(RPPS ");
   return sent.report.kind == ReportKind::correction && (is_own || edits_whole_report);
 }
 
@@ -147,6 +165,8 @@ bool TextRules::is_superseded(const Step& step, const Line& line) {
 bool TextRules::is_dealt_with(const Step& step, const Line& line) {
   const SettleLate* choice = step.done<SettleLate>();
   if (choice && line.is_submitted) return true;
+  const RegionText* region = stored_region(step.find(step.parent), line);
+  if (region && region->text.settled && step.closes(TaskKind::ack_change)) return true;
   switch (line.place) {
     case Place::late:
       // The adopted text of a child exam must still reach the parent.
@@ -187,7 +207,20 @@ TextRules::Place TextRules::waiting_place(const Step& step, Line& line) {
   for (const auto& [id, slot] : step.entry.state.parked().slots()) {
     const bool is_here = slot.record.exam == line.reading || slot.record.exam == step.parent;
     // Every parked report is the duty head's task, and I11 checks that it is kept.
-    if (is_here && holds_it(slot.record.report)) return Place::finished;
+    const Report& text = slot.record.report;
+    // A parked text is never sent, so its headings are not quoted.
+    const bool has_heading =
+        line.words.starts_with("> ") && text.text.contains(line.words.substr(2));
+    if (is_here && (holds_it(text) || has_heading)) return Place::finished;
+  }
+  // T74: the report leaves out what a change has outdated, and the text returns to a reader.
+  if (const RegionText* region = stored_region(parent, line)) {
+    const bool is_read_again = !region->reading && vigie::is_open(*parent) &&
+                               !parent->submission.since && parent->stops.count > 0;
+    if (is_read_again) return Place::finished;
+    // Once the order has changed back, the region waits for the exam's next text.
+    const bool fits_again = line.place == Place::outdated && vigie::is_open(*parent);
+    if (fits_again || lists_task(parent, TaskKind::ack_change)) return Place::outdated;
   }
   if (!lists_task(parent, TaskKind::unsent_revision)) return Place::nowhere;
   for (const Report& text : parent->held_texts) {
@@ -205,6 +238,9 @@ TextRules::Place TextRules::place_of(const Step& step, Line& line) {
   }
   if (!parent && line.place == Place::current_report) return Place::finished;
   line.is_region |= is_answer_of(reading, line.words) && reading->purpose == Purpose::region;
+  if (line.place == Place::outdated && parent &&
+      has_report_of_kind(*parent, ReportKind::withdrawal))
+    return Place::finished;
   if (parent && (line.is_region || line.is_submitted)) {
     if (line.place == Place::current_report && has_report_of_kind(*parent, ReportKind::withdrawal))
       return Place::finished;
@@ -236,6 +272,7 @@ void TextRules::check_lines(const Step& step, Family& family) {
     const Place before = std::exchange(line.place, place_of(step, line));
     if (line.place == before && before != Place::nowhere) continue;
     if (line.place == Place::unread && before == Place::late) line.since = step.index();
+    count(SafetyCase::region_outdated, line.place == Place::outdated);
     count(SafetyCase::region_sent, line.is_region && line.place == Place::current_report);
     const Exam* reading = step.find(line.reading);
     count(SafetyCase::second_opinion_sent,

@@ -20,6 +20,10 @@ namespace vigie::sim {
 
 /// The lines that doctors wrote, without the room's headings.
 std::set<std::string> written_lines(const std::string& text);
+/// The proposal with its text as a room must store it (T75): a line of typed_heading() is quoted.
+Proposal with_quoted_headings(Proposal proposal);
+/// A doctor's line that looks like a region's heading, or like the notice of an incomplete report.
+std::string typed_heading(bool is_notice, const std::string& words);
 /// The timelines of an exam and its children, as "index:event/person".
 std::string family_history(const room::State& state, ExamId id);
 
@@ -35,7 +39,15 @@ class TextRules {
   void check(const Entry& entry, SessionId session, std::set<ExamId> parents);
 
  private:
-  enum class Place : std::uint8_t { nowhere, late, held, unread, current_report, finished };
+  enum class Place : std::uint8_t {
+    nowhere,
+    late,
+    held,
+    unread,
+    outdated,
+    current_report,
+    finished
+  };
   /// One line of a signed text. Only a region and a submitted text are followed once they are sent.
   struct Line {
     ExamId reading;
@@ -101,7 +113,7 @@ class TextRules {
   void check_lines(const Step& step, Family& family);
 
   // mark_rules.cpp
-  static bool settles(const Step& step, const CriticalMark& mark);
+  static bool settles(const Step& step, const CriticalMark& mark, LogIndex oldest);
   void expect_mark(const Step& step, CriticalMark mark, Family& family);
   void check_marks(const Step& step, Family& family);
 

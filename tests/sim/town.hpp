@@ -65,8 +65,6 @@ struct Town {
   std::map<EstablishmentId, std::vector<ExamId>> questions{};
   /// Exams of which a reader wants more images, or that have no order to be made under.
   std::map<EstablishmentId, std::vector<ExamId>> more_images{};
-  /// Reported exams that have moved to another patient, for the duty head to review.
-  std::set<ExamId> moved{};
   /// Orders that are told on the phone, before or after they are sent.
   struct Call {
     Request request;
@@ -110,6 +108,8 @@ std::unique_ptr<Person> make_erratic_user(Town& town, Role role, std::uint32_t n
 void send_any_command(Town& town, Chance& chance, Caller& caller, EstablishmentId hospital = {});
 /// A hospital's user opens or acknowledges instructions; the service phones them, or defers a task.
 void attend_to_calls(Town& town, Chance& chance, Caller& caller, EstablishmentId hospital);
+/// A reader, a regulator or the duty head answers a change to a reported exam.
+void attend_to_changes(Town& town, Chance& chance, Caller& caller);
 std::unique_ptr<Person> make_auditor(Town& town);
 std::unique_ptr<Person> make_board(Town& town, PrivacyRules& rules, std::uint32_t number,
                                    SiteId home);

@@ -3,6 +3,7 @@
 #include <xxhash.h>
 
 #include <algorithm>
+#include <print>
 
 namespace vigie::sim {
 
@@ -35,6 +36,10 @@ void World::note(std::string_view what, std::uint64_t a, std::uint64_t b) {
   std::fprintf(trace_, "%lld.%06lld %.*s %llu %llu\n", static_cast<long long>(now_ / second),
                static_cast<long long>(now_ % second), static_cast<int>(what.size()), what.data(),
                static_cast<unsigned long long>(a), static_cast<unsigned long long>(b));
+}
+
+void World::describe(const std::function<std::string()>& line) const {
+  if (trace_) std::println(trace_, "{}.{:06} {}", now_ / second, now_ % second, line());
 }
 
 void World::hash_bytes(std::string_view bytes) { mix(XXH3_64bits(bytes.data(), bytes.size())); }

@@ -5,6 +5,8 @@
 
 #include <cstdint>
 #include <cstdio>
+#include <functional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -34,6 +36,8 @@ class World {
 
   /// Adds to the hash of what happened, and to the trace.
   void note(std::string_view what, std::uint64_t a = 0, std::uint64_t b = 0);
+  /// Adds only to the trace, and calls `line` only if there is one.
+  void describe(const std::function<std::string()>& line) const;
   /// Adds `bytes` to the hash: what a frame said.
   void hash_bytes(std::string_view bytes);
   std::uint64_t hash() const { return hash_; }

@@ -20,15 +20,18 @@ class Order:
     age: int = 58
     sex: str = "M"
     modality: str = "CT"
+    stay: str = ""  # PID-18
+    has_accession: bool = True
 
     def pid(self):
         birth = f"{date.today().year - self.age}0101"
-        return {3: f"{self.patient}^^^CHGAP^PI", 5: self.name, 7: birth, 8: self.sex}
+        return {3: f"{self.patient}^^^CHGAP^PI", 5: self.name, 7: birth, 8: self.sex, 18: self.stay}
 
     def message(self, control, *more, status=""):
         procedure = self.procedure if "^" in self.procedure else f"^{self.procedure}"
+        accession = "A" + self.number if self.has_accession else ""
         return messages.order(self.number, *more, control=control, pid=self.pid(), orc={5: status},
-                              obr={4: procedure, 13: self.question, 18: "A" + self.number, 24: self.modality})
+                              obr={4: procedure, 13: self.question, 18: accession, 24: self.modality})
 
 
 def distinct_name(number):

@@ -64,12 +64,16 @@ std::optional<DeliveryJob> job_for(const Exam& exam, const Delivery& row,
   job.recipient = row.recipient;
   if (row.chart > 0 && row.chart <= exam.former_charts.size()) {
     const FormerChart& chart = exam.former_charts[row.chart - 1u];
+    // The address is not a change of the order.
+    if (exam.orders.empty()) job.record.orders = {{1, current_order(exam)}};
     set_chart(job.record.request, chart);
     if (row.kind() == DeliveryKind::chart_withdrawal) end_with_withdrawal(job.record, row, chart);
   }
   if (const Protocol* protocol = directory.protocol(exam.protocol))
     job.protocol_name = protocol->name;
-  const Report* report = report_to_send(job);
+  const bool is_recall = row.kind() == DeliveryKind::recall;
+  const Report* report =
+      is_recall && !exam.reports.empty() ? &exam.reports.back() : report_to_send(job);
   const PersonId by = report ? report->author : row.version ? exam.regulator : ended_by(exam);
   set_identities(job, directory, by, report ? report->revision : directory.revision());
   return job;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/core/delivery/report_versions.hpp"
+#include "messages/hl7/reports/report.hpp"
 
 namespace vigie::delivery {
 namespace {
@@ -23,6 +24,10 @@ const Report* withdrawal_of(const Exam& exam, const Report& report) {
 
 PrintedStatus status_as_signed(const Exam& exam, const Report& report) {
   const std::string version = " · " + version_label(report);
+  if (!message_outdated_by(report, exam).empty()) {
+    return {"SUSPENDU" + version, "SUSPENDU", PrintedTone::danger,
+            std::string(hl7::recall_headline), std::string(hl7::recall_explanation)};
+  }
   if (report.kind == ReportKind::preliminary) {
     return {"PRÉLIMINAIRE", "PRÉLIMINAIRE", PrintedTone::caution, "COMPTE RENDU PRÉLIMINAIRE",
             "Le compte rendu définitif suivra et pourra en différer."};

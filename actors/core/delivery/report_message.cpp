@@ -77,10 +77,26 @@ void make_provisional(const Exam& exam, const Report& report, hl7::ReportContent
   content.document.replaces = 0;
 }
 
+std::string change_in_words(const PreliminaryChange& change) {
+  const auto quoted = [](const std::vector<hl7::TextRun>& runs) {
+    std::string text = "« ";
+    for (const hl7::TextRun& run : runs) text += run.text;
+    return text + " »";
+  };
+  const auto& [heading, before, after] = change.passage;
+  if (!change.is_by_reviewer)
+    return "Le préliminaire indiquait, ce qui n'est pas repris tel quel : " + quoted(before);
+  if (before.empty()) return "Le senior a ajouté au préliminaire : " + quoted(after);
+  if (after.empty()) return "Le senior a retiré du préliminaire : " + quoted(before);
+  return "Le senior a remplacé " + quoted(before) + " par " + quoted(after);
+}
+
 hl7::ReportHistory history_of(const Exam& exam, const Report& report, const hl7::Feed& feed) {
   if (report.kind == ReportKind::withdrawal) return {};
   hl7::ReportHistory out;
-  out.misses_change = misses_change(exam, report);
+  if (report.is_partial) out.images_read = report.basis.images;
+  for (const PreliminaryChange& change : preliminary_changes(exam, report))
+    out.preliminary_changes.push_back(change_in_words(change));
   const bool is_appended =
       report.kind == ReportKind::addendum && feed.addendum == FeedAddendum::append;
   if (is_version(report.kind) && !is_appended)
@@ -254,6 +270,27 @@ Result<Outgoing> order_message(const DeliveryJob& job, const hl7::Feed& feed,
   return build(exam, std::move(content), feed);
 }
 
+/// The exam's current order, with the notice that its report is suspended (T74).
+Result<Outgoing> recall_notice(const DeliveryJob& job, const hl7::Feed& feed,
+                               const LocalClock& clock) {
+  hl7::ReportContent content;
+  content.event = hl7::ReportEvent::withdrawn;
+  content.is_recall = true;
+  content.message_id = message_id(job);
+  content.exam_number = job.exam_number;
+  content.sent_at = content.signed_at = clock.at(job.dates.utc(row_of(job).issued_at));
+  content.exam_time = exam_time(job.record, job.dates, clock);
+  content.reader = clinician(job.author, job.author_rpps);
+  return build(job.record, std::move(content), feed);
+}
+
+/// Only a room below level 13 leaves the row of an outdated text pending.
+bool is_recall(const DeliveryJob& job) {
+  const Report* report = report_to_send(job);
+  return job.version == recall_message ||
+         (report && !message_outdated_by(*report, job.record).empty());
+}
+
 }  // namespace
 
 bool is_told_by_acknowledgement(const DeliveryJob& job, const hl7::Feed& feed) {
@@ -290,7 +327,7 @@ hl7::ReportDocument document_of(const DeliveryJob& job, const Report& report) {
 
 bool needs_pdf(const DeliveryJob& job, const hl7::Feed& feed) {
   return feed.cda_pdf && job.version != preliminary_version && report_to_send(job) != nullptr &&
-         hl7::can_have_document(hl7::unsealed(job.record.request.sealed));
+         !is_recall(job) && hl7::can_have_document(hl7::unsealed(job.record.request.sealed));
 }
 
 Result<Outgoing> report_message(const DeliveryJob& job, const hl7::Feed& feed,
@@ -300,6 +337,7 @@ Result<Outgoing> report_message(const DeliveryJob& job, const hl7::Feed& feed,
       (!job.version && is_ended_unread(job.record.state))) {
     return order_message(job, feed, clock);
   }
+  if (is_recall(job)) return recall_notice(job, feed, clock);
   const Report* report = report_to_send(job);
   if (report == nullptr) {
     return Error{Errc::not_found, "no report version " + std::to_string(job.version.value)};

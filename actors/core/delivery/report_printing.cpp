@@ -9,6 +9,7 @@
 #include "actors/core/delivery/report_versions.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/reports/cda.hpp"
+#include "messages/hl7/reports/report.hpp"
 #include "messages/hl7/reports/report_changes.hpp"
 #include "messages/hl7/reports/report_order.hpp"
 #include "messages/hl7/reports/report_sections.hpp"
@@ -68,14 +69,14 @@ std::string modality_label(Modality modality) {
 class Printer {
  public:
   Printer(const DeliveryJob& job, const Report& report, const hl7::Sealed& sealed,
-          const Directory& directory, const LocalClock& clock, std::string document_id)
+          const Directory& directory, const LocalClock& clock, DerivedByNode derived)
       : job_(job),
         exam_(job.record),
         report_(report),
         payload_(sealed),
         directory_(directory),
         clock_(clock),
-        document_id_(std::move(document_id)) {}
+        derived_(std::move(derived)) {}
 
   PrintedReport print(const PrintedStatus& status) && {
     add(Printed::metadata, hl7::timestamp(signed_at(report_)), "Compte rendu " + job_.exam_number);
@@ -93,10 +94,10 @@ class Printer {
     if (report_.kind == ReportKind::withdrawal) {
       add(Printed::section, "Motif du retrait", text_of(report_));
       signature(report_);
-    } else {
+    } else if (!is_suspended()) {
       warnings();
       region_notices();
-      if (report_.kind == ReportKind::correction) corrected_passages();
+      changed_passages();
       texts();
       details();
     }
@@ -130,7 +131,8 @@ class Printer {
                     "\n"));
   }
 
-  /// As in the ORU: the side of the order, unless the report was written for another version of it.
+  bool is_suspended() const { return !message_outdated_by(report_, exam_).empty(); }
+
   Side ordered_side() const {
     hl7::ReportContent order;
     order.side = exam_.request.side;
@@ -138,8 +140,7 @@ class Printer {
   }
   std::string side_label() const {
     constexpr const char* labels[] = {"", "CÔTÉ GAUCHE", "CÔTÉ DROIT", "BILATÉRAL"};
-    return misses_change(exam_, report_) ? ""
-                                         : labels[static_cast<std::size_t>(ordered_side()) % 4];
+    return is_suspended() ? "" : labels[static_cast<std::size_t>(ordered_side()) % 4];
   }
 
   void title() {
@@ -206,13 +207,8 @@ class Printer {
       add(Printed::notice, "CÔTÉ À VÉRIFIER", std::string(hl7::disputed_side_warning),
           PrintedTone::danger);
     }
-    if (misses_change(exam_, report_)) {
-      const Side side = ordered_side();
-      add(Printed::notice, "DEMANDE MODIFIÉE",
-          "Ce compte rendu a été rédigé sans connaître une modification de la demande." +
-              (side == Side::none ? ""
-                                  : " Côté actuellement demandé : " +
-                                        std::string(hl7::side_in_french(side)) + "."),
+    if (report_.is_partial) {
+      add(Printed::notice, "IMAGES NON LUES", hl7::unread_images_warning(report_.basis.images),
           PrintedTone::danger);
     }
     if (!is_version(report_.kind)) return;
@@ -241,18 +237,37 @@ class Printer {
         support::join(titles, ", ") + ". Chaque conclusion ne vaut que pour sa partie.");
   }
 
-  void corrected_passages() {
+  std::vector<hl7::ChangedPassage> corrected_passages() const {
     std::vector<hl7::VersionText> earlier;
-    for (const Report* one : before(exam_, report_)) earlier.push_back({one->kind, text_of(*one)});
-    const auto passages = hl7::changed_passages(earlier, text_of(report_));
+    for (const Report* one : before(exam_, report_)) {
+      // An outdated text may be another patient's, like a withdrawn one.
+      const bool is_void = !message_outdated_by(*one, exam_).empty();
+      earlier.push_back({is_void ? ReportKind::withdrawal : one->kind, text_of(*one)});
+    }
+    return hl7::changed_passages(earlier, text_of(report_));
+  }
+
+  void changed_passages() {
+    const bool is_correction = report_.kind == ReportKind::correction;
+    std::vector<hl7::ChangedPassage> passages;
+    if (is_correction) passages = corrected_passages();
+    for (PreliminaryChange& one : preliminary_changes(exam_, report_)) {
+      if (one.is_by_reviewer) passages.push_back(std::move(one.passage));
+    }
+    passages.append_range(derived_.dropped_passages ? *derived_.dropped_passages
+                                                    : dropped_passages(exam_, report_));
     if (passages.empty()) return;
-    add(Printed::divider, "CE QUI A CHANGÉ", {});
+    add(Printed::divider,
+        is_correction ? "CE QUI A CHANGÉ" : "CE QUI A CHANGÉ DEPUIS LE PRÉLIMINAIRE", {});
     for (const hl7::ChangedPassage& passage : passages) {
       add(Printed::section, passage.heading, {});
-      change(passage.after.empty() ? "Supprimé" : "Avant", passage.before, PrintedTone::plain);
+      change(!is_correction          ? "Préliminaire"
+             : passage.after.empty() ? "Supprimé"
+                                     : "Avant",
+             passage.before, PrintedTone::plain);
       change(passage.before.empty() ? "Ajouté" : "Après", passage.after, PrintedTone::caution);
     }
-    add(Printed::divider, "COMPTE RENDU RECTIFIÉ", {});
+    add(Printed::divider, is_correction ? "COMPTE RENDU RECTIFIÉ" : "COMPTE RENDU DÉFINITIF", {});
   }
   void change(const char* label, const std::vector<hl7::TextRun>& runs, PrintedTone tone) {
     if (runs.empty()) return;
@@ -326,7 +341,8 @@ class Printer {
   }
 
   void details() {
-    auto all = hl7::exam_details(payload_, exam_.request.modality, exam_.dose, document_id_);
+    auto all =
+        hl7::exam_details(payload_, exam_.request.modality, exam_.dose, derived_.document_id);
     if (!exam_.request.studies.empty()) {
       all.push_back({"Étude DICOM", join_filled(exam_.request.studies, "\n")});
     }
@@ -342,7 +358,7 @@ class Printer {
   const hl7::Sealed& payload_;
   const Directory& directory_;
   const LocalClock& clock_;
-  std::string document_id_;
+  DerivedByNode derived_;
   PrintedReport out_;
 };
 
@@ -350,7 +366,7 @@ class Printer {
 
 Result<PrintedReport> printed_report(const DeliveryJob& job, const Directory& directory,
                                      const LocalClock& clock, PrintedAs copy,
-                                     std::string document_id) {
+                                     DerivedByNode derived) {
   const Exam& exam = job.record;
   const Report* report = delivery_kind(job.version) == DeliveryKind::chart_withdrawal
                              ? report_to_send(job)
@@ -361,9 +377,9 @@ Result<PrintedReport> printed_report(const DeliveryJob& job, const Directory& di
   const auto sealed = exam.request.sealed.empty() ? Result<hl7::Sealed>(hl7::Sealed{})
                                                   : hl7::unseal(exam.request.sealed);
   if (!sealed) return sealed.error();
-  if (document_id.empty() && !job.feed.empty() && report->version)
-    document_id = hl7::document_id(document_of(job, *report));
-  return Printer(job, *report, *sealed, directory, clock, std::move(document_id))
+  if (derived.document_id.empty() && !job.feed.empty() && report->version)
+    derived.document_id = hl7::document_id(document_of(job, *report));
+  return Printer(job, *report, *sealed, directory, clock, std::move(derived))
       .print(copy == PrintedAs::current_copy ? status_now(exam, *report)
                                              : status_as_signed(exam, *report));
 }

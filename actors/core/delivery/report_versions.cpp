@@ -12,6 +12,7 @@
 #include "messages/support/text.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/node/identities.hpp"
+#include "messages/types/node/replaced_preliminary.hpp"
 
 namespace vigie::delivery {
 namespace {
@@ -91,14 +92,21 @@ std::vector<std::string> replaced_marks(const Exam& exam, const Report& report) 
              item.index <= report.index;
     };
     const auto still_has_it = [&](const Report& one) {
-      return one.kind != ReportKind::late && one.version <= report.version &&
-             includes_findings(one.critical, mark.finding);
+      return one.kind != ReportKind::late && !is_replaced_preliminary(one) &&
+             one.version <= report.version && includes_findings(one.critical, mark.finding);
     };
-    if (std::ranges::any_of(exam.timeline, has_sent_it) &&
+    const bool is_for_other_order = mark.revision == 0;
+    if (!is_for_other_order && std::ranges::any_of(exam.timeline, has_sent_it) &&
         std::ranges::none_of(exam.reports, still_has_it))
       marks.push_back(mark.finding);
   }
   return marks;
+}
+
+std::string words_of(const std::vector<hl7::TextRun>& runs) {
+  std::string words;
+  for (const hl7::TextRun& run : runs) words += run.text;
+  return words;
 }
 
 /// Below level 12, only Exam::critical remains of a replaced preliminary report.
@@ -169,7 +177,8 @@ std::string text_of(const Report& report) {
 std::string critical_before(const Exam& exam, const Report& report) {
   std::string finding;
   for (const Report* r : before(exam, report)) {
-    if (r->kind != ReportKind::addendum || !r->critical.empty()) finding = r->critical;
+    if (r->kind != ReportKind::addendum || !r->critical.empty())
+      finding = vigie::is_outdated(*r, exam) ? "" : r->critical;
   }
   return finding;
 }
@@ -183,11 +192,50 @@ std::vector<std::string> preliminary_findings(const Exam& exam, const Report& re
       out.push_back(std::move(finding));
   };
   for (const Report& r : exam.reports) {
-    if (r.kind == ReportKind::preliminary) add(finding_to_recall(r, report));
+    if (r.kind == ReportKind::preliminary && !is_replaced_preliminary(r) &&
+        !vigie::is_outdated(r, exam))
+      add(finding_to_recall(r, report));
   }
   for (const std::string& mark : replaced_marks(exam, report)) add(mark_in_words(mark));
-  if (has_unlisted_mark(exam)) add(mark_in_words(exam.critical));
+  if (has_unlisted_mark(exam) && exam.orders.size() <= 1) add(mark_in_words(exam.critical));
   return out;
+}
+
+std::vector<PreliminaryChange> preliminary_changes(const Exam& exam, const Report& report) {
+  std::vector<PreliminaryChange> changes;
+  // A version that was signed below level 13 keeps the message that it had.
+  if (report.kind != ReportKind::final_ || !report.basis.is_set || report.basis.is_inferred)
+    return changes;
+  std::vector<std::string> compared;
+  const auto compare = [&](const Report& earlier, bool is_by_reviewer) {
+    if (vigie::is_outdated(earlier, exam) || std::ranges::contains(compared, earlier.text)) return;
+    compared.push_back(earlier.text);
+    for (auto& passage :
+         hl7::changed_passages({{ReportKind::final_, text_of(earlier)}}, text_of(report))) {
+      const auto quotes_it = [&](const PreliminaryChange& one) {
+        return words_of(one.passage.before) == words_of(passage.before);
+      };
+      if (is_by_reviewer || (!passage.before.empty() && std::ranges::none_of(changes, quotes_it)))
+        changes.push_back({std::move(passage), is_by_reviewer});
+    }
+  };
+  for (const Countersignature& one : exam.countersignatures) {
+    if (one.draft.kind == ReportKind::final_) compare(one.draft, true);
+  }
+  for (const Report& earlier : exam.reports) {
+    if (&earlier == &report) break;  // nothing after it counts, so that its message does not change
+    if (earlier.kind == ReportKind::preliminary || earlier.sent_locally != LocalSending::none)
+      compare(earlier, false);
+  }
+  return changes;
+}
+
+std::vector<hl7::ChangedPassage> dropped_passages(const Exam& exam, const Report& report) {
+  std::vector<hl7::ChangedPassage> passages;
+  for (PreliminaryChange& one : preliminary_changes(exam, report)) {
+    if (!one.is_by_reviewer) passages.emplace_back(std::move(one.passage)).after.clear();
+  }
+  return passages;
 }
 
 hl7::LocalTime exam_time(const Exam& exam, const TimeScale& dates, const LocalClock& clock) {

@@ -7,8 +7,10 @@
 #include <vector>
 
 #include "actors/core/delivery/local_clock.hpp"
+#include "messages/hl7/reports/report_changes.hpp"
 #include "messages/types/exam.hpp"
 #include "messages/types/node/applied.hpp"
+#include "messages/types/node/basis.hpp"
 #include "messages/types/node/report_timeline.hpp"
 #include "messages/types/node/time_scale.hpp"
 #include "messages/types/protocol/command.hpp"
@@ -39,6 +41,17 @@ std::string critical_before(const Exam& exam, const Report& report);
 /// The critical findings of preliminary reports, which may never have reached the hospital: each
 /// by its code, or by its text where the reader gave no code. A withdrawal takes them back.
 std::vector<std::string> preliminary_findings(const Exam& exam, const Report& report);
+
+/// A passage that the hospital has had as preliminary, and that the first version changes or lacks.
+struct PreliminaryChange {
+  hl7::ChangedPassage passage;
+  bool is_by_reviewer = false;  ///< then a passage that was only added is listed too
+};
+/// Empty for any other version. An outdated preliminary report has had its recall instead.
+std::vector<PreliminaryChange> preliminary_changes(const Exam& exam, const Report& report);
+
+/// Those that no reviewer has changed, with only their former words: the whole report follows.
+std::vector<hl7::ChangedPassage> dropped_passages(const Exam& exam, const Report& report);
 
 /// When the examination was made: as its hospital says, else when its first image came.
 hl7::LocalTime exam_time(const Exam& exam, const TimeScale& dates, const LocalClock& clock);

@@ -8,6 +8,7 @@
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/rules/lost_centres.hpp"
+#include "actors/core/room/rules/recalls.hpp"
 
 namespace vigie::room {
 namespace {
@@ -111,8 +112,25 @@ bool is_outside_waiting_room(const Exam& e) {
   return is_dormant && has(e.flags, ExamFlag::announced);
 }
 
+void check_texts(Check& check, const Exam& e) {
+  if (!levels::binds_texts(check.room.level())) {
+    const auto has_basis = [](const Report& text) { return text.basis.is_set; };
+    return check.expect(e.orders.empty() && std::ranges::none_of(e.reports, has_basis),
+                        "T73 no basis exists below level 13, which would not update it", e);
+  }
+  for (const Report& text : e.reports)
+    check.expect(text.basis.is_set || text.kind == ReportKind::late, "T73 a text has its basis", e);
+  for (const Delivery& row : e.deliveries) {
+    check.expect(row.state != DeliveryState::pending || !is_outdated_row(e, row),
+                 "I32 no outdated text is pending", e);
+  }
+  check.expect(!awaits_confirmation(e) || has_task(e, TaskKind::ack_change),
+               "T74 an outdated report is a task", e);
+}
+
 void check_exam(Check& check, const Exam& e) {
   check_stops(check, e);
+  check_texts(check, e);
   check_studies(check, e);
   check_derived_tasks(check, e);
   check_local_facts(check, e);

@@ -131,6 +131,8 @@ Answer on_set_level(Context& ctx, const SetLevel& command) {
   if (before < routing::level_of_paediatric_preference &&
       command.level >= routing::level_of_paediatric_preference)
     give_to_free(ctx);
+  if (!levels::binds_texts(before) && levels::binds_texts(command.level))
+    replay::rise_to_level_13(ctx);
   if (!levels::opens_late_report_task(before) && levels::opens_late_report_task(command.level)) {
     for (const ExamId id : ctx.state.reported()) {
       update_late_report_task(ctx, *ctx.state.exams().find(id));
@@ -264,6 +266,7 @@ Answer on_witness_audit(Context& ctx, const WitnessAudit& command) {
   Answer obey(Context& ctx, const Type& command) {                 \
     return check_and_apply<Needs::needs>(ctx, command, on_##name); \
   }
+#include "actors/core/room/replay/level_12.hpp"
 #include "messages/types/protocol/commands.inc"
 #undef COMMAND
 

@@ -1,5 +1,5 @@
 // Each action is tried as the command that its form would send, with valid stand-ins for what the
-// user types. No rule is stated here.
+// user types. It states that the user has seen the exam as it is. No rule is stated here.
 #include "actors/core/views/exam_actions.hpp"
 
 #include <algorithm>
@@ -52,6 +52,8 @@ struct Trial {
   const Exam& exam;
   const ExamId id = exam.id;
   const ExamRef ref{exam.id, {}};
+  const std::uint32_t revision = exam.stops.revision();
+  const std::uint32_t through = before_first_instruction + exam.instructions_issued;
   const Person* person;
   room::Attempt ctx;
   std::vector<replies::CheckedAction> actions;
@@ -65,9 +67,9 @@ void try_regulation(Trial& t) {
   t.add(release_claim, ReleaseClaim{t.id});
   t.add(ask_info, AskInfo{t.id, typed});
   t.add(provide_info, ProvideInfo{t.ref, typed});
-  t.add(accept, Accept{t.id, typed, protocol, Urgency::p2, Modality::ct});
+  t.add(accept, Accept{t.id, typed, protocol, Urgency::p2, Modality::ct, {}, {}, t.revision});
   t.add(refuse, Refuse{t.id, typed, true});
-  t.add(revise_protocol, ReviseProtocol{t.id, protocol, typed});
+  t.add(revise_protocol, ReviseProtocol{t.id, protocol, typed, {}, t.revision});
   t.add(link_order, LinkOrder{t.id, {t.exam.request.key.legal_entity, typed, typed}});
   if (t.may_send(LinkOrder{}) && room::may_join(t.ctx, t.exam, {}))
     t.actions.push_back({join_exams});
@@ -77,7 +79,7 @@ void try_acquisition(Trial& t) {
   using enum ActionName;
   const Request& order = t.exam.request;
   t.add(ack_protocol, AckProtocol{t.ref, t.exam.protocol_version});
-  t.add(ack_change, AckChange{t.ref, order.modality, order.side, order.procedure});
+  t.add(ack_change, AckChange{t.ref, order.modality, order.side, order.procedure, t.revision});
   t.add(acquisition_started, AcquisitionStarted{t.ref});
   t.add(images_progress, ImagesProgress{t.ref});
   t.add(acquisition_complete, AcquisitionComplete{t.ref, {}, {}, t.exam.images});
@@ -113,10 +115,10 @@ void try_steering(Trial& t) {
   for (const Urgency urgency : {Urgency::p0, Urgency::p1, Urgency::p2, Urgency::p3})
     t.add(set_urgency, name_of(urgency), SetUrgency{t.ref, urgency, typed});
   t.add(post_message, PostMessage{t.id, {unused_id}, Role::regulator, typed});
-  t.add(read_messages, ReadMessages{t.id});
+  if (!t.exam.messages.empty()) t.add(read_messages, ReadMessages{t.id, t.exam.messages.back().id});
   t.add(other_patient, CloseTask{t.id, TaskKind::identity, typed});
   if (room::levels::confirms_identity(t.ctx.level()))
-    t.add(same_patient, CloseTask{t.id, TaskKind::identity, typed, 0, true});
+    t.add(same_patient, CloseTask{t.id, TaskKind::identity, typed, t.revision, true});
   // The local room decides on this one, so the shared room's duty and level do not apply.
   const auto& info = command_info(static_cast<std::size_t>(CommandNumber::read_here));
   if (t.person && info.is_for(t.ctx.role) &&
@@ -156,14 +158,15 @@ void try_reports(Trial& t) {
     if (late.kind == ReportKind::late && room::admission_of(t.ctx, t.exam, late) == Admission::sent)
       t.add(adopt_late, std::to_string(late.id.value), SettleLate{t.id, late.id, true});
   }
+  t.add(confirm_report, ConfirmReport{t.id, t.revision});
   t.add(tell_result, TellResult{t.id, typed, typed});
   t.add(ack_critical, AckCritical{t.ref});
   t.add(resend_report, ResendReport{t.id, {}, typed});
 }
 
 void try_follow_up(Trial& t) {
-  t.add(ActionName::ack_instructions, AckInstructions{t.ref});
-  t.add(ActionName::record_call, RecordCall{t.id, typed});
+  t.add(ActionName::ack_instructions, AckInstructions{t.ref, t.through});
+  t.add(ActionName::record_call, RecordCall{t.id, typed, t.through});
   if (!t.passes(DeferWait{t.id, typed, 1, typed})) return;
   for (const Wait& wait : waits_of(t.exam, t.ctx.directory().rules))
     t.add(ActionName::defer_wait, wait.name(), DeferWait{t.id, std::string(wait.name()), 1, typed});
@@ -204,7 +207,8 @@ std::optional<replies::CheckedActions> checked_actions(const View& v, const Exam
     try_archived(t);
   }
   for (const Task& task : exam.tasks)
-    t.add(ActionName::close_task, name_of(task.kind), CloseTask{t.id, task.kind, typed});
+    t.add(ActionName::close_task, name_of(task.kind),
+          CloseTask{t.id, task.kind, typed, t.revision, false, task.newest_item});
   for (const Report& late : exam.reports) {
     if (late.kind == ReportKind::late)
       t.add(ActionName::keep_late, std::to_string(late.id.value), SettleLate{t.id, late.id, false});

@@ -41,6 +41,11 @@ bool has_news_for(const View& v, const Exam& e, PersonId author) {
   if (is_author && e.answer_for == Role::reader && room::has_task(e, TaskKind::unread_answer))
     return true;
   if (has_edited_draft(e, author)) return true;
+  const bool has_region = std::ranges::any_of(
+      e.regions, [&](const RegionText& one) { return one.text.author == author; });
+  const bool must_check =
+      room::has_task(e, TaskKind::ack_change) || room::has_task(e, TaskKind::unconfirmed_side);
+  if ((is_author || has_region) && must_check) return true;
   if (is_author && room::has_task(e, TaskKind::images_after_report)) return true;
   if (is_author && room::has_task(e, TaskKind::ai_result)) return true;
   if (is_author && room::has_task(e, TaskKind::unsent_revision)) return true;

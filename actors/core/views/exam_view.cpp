@@ -1,13 +1,17 @@
 #include "actors/core/views/exam_view.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "actors/core/delivery/report_message.hpp"
+#include "actors/core/delivery/report_versions.hpp"
+#include "actors/core/room/replay/level_12.hpp"
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/late_text.hpp"
 #include "actors/core/room/rules/local_room.hpp"
+#include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
 #include "actors/core/room/rules/twins.hpp"
@@ -19,10 +23,14 @@
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/reports/cda.hpp"
+#include "messages/hl7/reports/report.hpp"
+#include "messages/hl7/syntax/message.hpp"
 #include "messages/types/base/utf8.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/node/basis.hpp"
 #include "messages/types/node/identities.hpp"
 #include "messages/types/node/ledger_rows.hpp"
+#include "messages/types/node/replaced_preliminary.hpp"
 #include "messages/types/node/report_timeline.hpp"
 
 namespace vigie::views {
@@ -45,10 +53,9 @@ std::string local_number_of(const View& v, const Exam& e) {
 /// What the hospital has of a report that was signed in a local room, where its kind does not say.
 std::optional<replies::SentAs> sent_as(const Exam& e, const Report& report) {
   const bool is_late = report.kind == ReportKind::late;
-  if (!was_sent_as_preliminary(e, report)) {
-    const bool was_version = has_local_event(e, report, EventKind::report_validated) ||
-                             has_local_event(e, report, EventKind::report_revised);
-    if (is_late && was_version) return replies::SentAs::final_;
+  const LocalSending sending = room::local_sending_of(e, report);
+  if (sending != LocalSending::preliminary) {
+    if (is_late && sending == LocalSending::final_) return replies::SentAs::final_;
     return std::nullopt;
   }
   const bool awaits_final = std::ranges::any_of(e.deliveries, [&](const Delivery& line) {
@@ -58,22 +65,18 @@ std::optional<replies::SentAs> sent_as(const Exam& e, const Report& report) {
   return std::nullopt;
 }
 
-/// Only of the texts that the hospital may act on: a late one has its own warning.
+/// Without a basis, only of the texts that the hospital may act on: a late one has its own warning.
 bool warns_of_missed_change(const Exam& e, const Report& report) {
+  if (report.basis.is_set) return !message_outdated_by(report, e).empty();
   const bool counts = report.kind == ReportKind::preliminary
                           ? is_open(e)
                           : is_version(report.kind) && report.kind != ReportKind::withdrawal;
-  return counts && misses_change(e, report);
+  return counts && room::replay::is_outdated(e, report);
 }
 
-/// The newest text that the hospital has was written without knowing a change of the order.
 bool has_outdated_report(const Exam& e) {
-  const Report* newest = nullptr;
-  for (const Report& report : e.reports) {
-    const bool is_sent = report.version.value > 0 || report.kind == ReportKind::preliminary;
-    if (is_sent && (!newest || report.version >= newest->version)) newest = &report;
-  }
-  return newest && warns_of_missed_change(e, *newest);
+  const Report* report = current_report(e);
+  return report && warns_of_missed_change(e, *report);
 }
 
 std::vector<replies::TaskRow> tasks_of(const View& v, const Exam& e) {
@@ -83,7 +86,8 @@ std::vector<replies::TaskRow> tasks_of(const View& v, const Exam& e) {
                      .owner = room::task_owner(e, t.kind),
                      .due_at = v.utc(t.due),
                      .overdue = t.is_overdue,
-                     .only_new_text = room::is_text_review(e, t.kind)});
+                     .only_new_text = room::is_text_review(e, t.kind),
+                     .newest_item = t.newest_item});
     if (t.kind != TaskKind::phoned_before) continue;
     tasks.back().twins = room::suspected_twins(e);
     tasks.back().only_similar = e.has_only_similar_twins;
@@ -122,6 +126,72 @@ std::vector<replies::MessageRow> messages_of(const View& v, const Exam& e) {
   return messages;
 }
 
+void add_former_order(replies::ReportRow& row, const Report& text, const Exam& exam) {
+  const OrderBasis& order = text.basis.order;
+  const Concerns changes = outdated_by(text, exam).without(Concerns::of(Concern::other));
+  row.outdated_by = list_of(changes);
+  if (!order.unknown.empty()) return;  // the room did not record the values
+  const std::string_view wording = hl7::piece(order.procedure, '^', 2);
+  row.written_for = wording.empty() ? order.procedure : wording;
+  const Side side = order.side == Side::none ? order.question_side : order.side;
+  if (changes.contains(Concern::side) && side != Side::none) row.written_side = side;
+}
+
+std::vector<replies::ReportChange> dropped_passages(const Exam& exam, const Report& report) {
+  std::vector<replies::ReportChange> rows;
+  for (const hl7::ChangedPassage& passage : delivery::dropped_passages(exam, report)) {
+    rows.push_back({passage.heading, {}, {}});
+    for (const hl7::TextRun& run : passage.before)
+      rows.back().before.push_back({run.text, run.is_changed});
+  }
+  return rows;
+}
+
+/// The hospital is told of an outdated critical finding by phone, and does not get its text.
+void hide_outdated_marks(replies::ExamRow& row) {
+  if (!row.critical_result) return;
+  for (replies::CriticalMarkRow& mark : row.critical_result->marks) {
+    if (!mark.outdated) continue;
+    mark.text.clear();
+    for (replies::TaskRow& task : row.tasks) {
+      std::erase_if(task.say,
+                    [](const auto& one) { return one.kind == replies::CallSubject::finding; });
+    }
+  }
+}
+
+/// T74: the hospital sees the exam under its current order, so it gets no text for another.
+void hide_outdated_texts(const View& v, const Exam& e, replies::ExamDetail& exam) {
+  const std::string notice =
+      std::string(hl7::recall_headline) + ". " + std::string(hl7::recall_explanation);
+  for (replies::ReportRow& row : exam.reports) {
+    const auto text = std::ranges::find(e.reports, row.report, &Report::id);
+    if (!row.misses_change || text == e.reports.end() || !text->basis.is_set) continue;
+    row.text = notice;
+    row.critical = row.draft = row.written_for = {};
+    row.dropped_passages.clear();
+  }
+  hide_outdated_marks(exam);
+  std::erase_if(exam.regions, [](const replies::RegionRow& row) { return row.misses_change; });
+  if (is_report_suspended(e)) exam.whole_text.clear();
+  for (const Exam* child : room::family_of(v.state, e)) {
+    const Report* answer = child == &e ? nullptr : room::answer_of(*child);
+    if (!answer || !is_outdated(*answer, e)) continue;
+    for (replies::OpinionRow& row : exam.opinions) {
+      if (row.exam == exam_number(v.directory, child->id)) row.text = row.critical = {};
+    }
+  }
+}
+
+/// The hospital has had the draft of a first version as a preliminary report (T75).
+bool was_draft_sent(const Exam& e, const replies::ReportRow& row) {
+  return row.kind == ReportKind::final_ &&
+         std::ranges::any_of(e.countersignatures, [&](const auto& one) {
+           return one.report == row.report && one.draft.kind == ReportKind::final_ &&
+                  !is_outdated(one.draft, e);
+         });
+}
+
 replies::ReportRow report_row(const View& v, const Exam& e, const Report& r) {
   replies::ReportRow row{.report = r.id,
                          .version = r.version,
@@ -138,6 +208,8 @@ replies::ReportRow report_row(const View& v, const Exam& e, const Report& r) {
                          .misses_change = warns_of_missed_change(e, r),
                          .sent_as = sent_as(e, r),
                          .revision = r.revision};
+  if (r.is_partial) row.images_read = r.basis.images;
+  if (row.misses_change) add_former_order(row, r, e);
   if (row.sent_as) row.replaced = r.kind == ReportKind::late && is_final(e.state);
   return row;
 }
@@ -377,8 +449,15 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e) {
   row.first_image_at = v.utc(e.first_image_at);
   row.signed_at = v.utc(e.signed_at);
   if (row.state == e.state) row.delivered_at = v.utc(e.delivered_at);
-  for (const Report& r : e.reports) row.reports.push_back(report_row(v, e, r));
+  for (const Report& r : e.reports) {
+    row.reports.push_back(report_row(v, e, r));
+    row.reports.back().dropped_passages = dropped_passages(e, r);
+  }
   add_document_ids(v, e, row.reports);
+  for (std::size_t i = e.reports.size(); i-- > 0;) {
+    if (is_replaced_preliminary(e.reports[i]))
+      row.reports.erase(row.reports.begin() + static_cast<std::ptrdiff_t>(i));
+  }
   add_readings(v, e, row);
   for (const Report& text : e.held_texts) {
     const auto is_newer = [&](const replies::ReportRow& r) { return r.index > text.index; };
@@ -403,6 +482,7 @@ replies::Withheld withheld_from(const Viewer& viewer) {
 replies::ExamRow exam_row(const View& v, const Exam& e, const Viewer& viewer,
                           Disclosure disclosure) {
   replies::ExamRow row = exam_row(v, e);
+  if (viewer.only_hospital()) hide_outdated_marks(row);
   if (disclosure != Disclosure::clinical) withhold_from(viewer, v.directory, row);
   return row;
 }
@@ -414,7 +494,10 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e, const Viewer& view
     std::erase_if(exam.reports, [](const replies::ReportRow& report) { return report.held; });
     exam.under_review.clear();
     exam.countersign.reset();
-    for (replies::ReportRow& report : exam.reports) report.draft.clear();
+    for (replies::ReportRow& report : exam.reports) {
+      if (!was_draft_sent(e, report)) report.draft.clear();
+    }
+    hide_outdated_texts(v, e, exam);
   }
   if (disclosure != Disclosure::clinical) {
     const bool keeps_key = exam.checklist && v.directory.rules.need_to_know;

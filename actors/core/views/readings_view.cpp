@@ -5,6 +5,7 @@
 
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
+#include "messages/types/node/basis.hpp"
 
 namespace vigie::views {
 namespace {
@@ -46,6 +47,17 @@ void add_drafts(const View& v, const Exam& exam, std::vector<replies::ReportRow>
   }
 }
 
+/// The correction of a suspended report starts from its outdated regions too.
+std::string text_to_correct(const View& v, const Exam& exam) {
+  if (!is_final(exam.state) || !is_report_suspended(exam))
+    return room::whole_report(v.state, exam, {}).text;
+  Exam copy = exam;
+  for (RegionText& region : copy.regions) {
+    if (!region.text.settled) region.text.basis.order = current_order(exam);
+  }
+  return room::whole_report(v.state, copy, {}).text;
+}
+
 /// Empty if the hospital has the marked text in a report, or if it has been replaced.
 std::string unsent_text_of(const View& v, const Exam& exam, const CriticalMark& mark) {
   std::string found;
@@ -55,7 +67,9 @@ std::string unsent_text_of(const View& v, const Exam& exam, const CriticalMark& 
         if (text.critical.empty() || room::hash_of(text.text) != mark.text) continue;
         const bool joins_report = reading == &exam || reading->purpose == Purpose::region ||
                                   room::is_countersignature(exam, text);
-        if (joins_report && texts == &reading->reports && text.kind != ReportKind::late) return {};
+        const bool is_sent =
+            texts == &reading->reports && text.kind != ReportKind::late && !is_outdated(text, exam);
+        if (joins_report && is_sent) return {};
         found = text.text;
       }
     }
@@ -78,10 +92,12 @@ void add_readings(const View& v, const Exam& exam, replies::ExamDetail& row) {
     row.countersign = {draft->index, draft->kind, v.signer(*draft), draft->text, draft->critical};
   for (const RegionText& one : exam.regions) {
     const Report& text = one.text;
+    if (text.settled && is_outdated(text, exam)) continue;  // a person has discarded it
     row.regions.push_back(
         {one.region, v.signer(text), text.author, v.utc(text.at), text.text, text.critical});
+    row.regions.back().misses_change = is_outdated(text, exam);
   }
-  if (!exam.regions.empty()) row.whole_text = room::whole_report(v.state, exam, {}).text;
+  if (!exam.regions.empty()) row.whole_text = text_to_correct(v, exam);
 }
 
 std::vector<replies::CriticalMarkRow> mark_rows(const View& v, const Exam& exam) {

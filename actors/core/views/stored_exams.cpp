@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/checks.hpp"
 #include "actors/core/room/rules/reports.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
@@ -45,6 +46,7 @@ bool add_if_admitted(const room::State& state, const FileReport& stored, const a
   report.text = command.text;
   report.critical = command.critical;
   set_kind(report, command, exam);
+  room::bind_text(state, exam, report, command.revision);
   const bool is_forwarded = std::ranges::any_of(exam.reports, [&](const Report& one) {
     return one.id == report.id && one.kind == report.kind && one.text == report.text &&
            one.critical == report.critical;
@@ -54,10 +56,11 @@ bool add_if_admitted(const room::State& state, const FileReport& stored, const a
                               session ? session->id : SessionId{}, &exam};
   if (is_forwarded || room::check(attempt, command)) return is_forwarded;
   if (is_open(exam) && report.kind == ReportKind::addendum) return false;  // it will be late
-  const auto admission = room::admission_of(attempt, exam, report, command.revision);
+  const auto admission = room::admission_of(attempt, exam, report, {command.revision});
   const bool awaits_review = admission == room::Admission::waits && is_open(exam);
   if (admission != room::Admission::sent && !awaits_review) return false;
   report = room::with_regions(state, exam, std::move(report));
+  if (!message_outdated_by(report, exam).empty()) return false;
   if (awaits_review) report.kind = ReportKind::preliminary;
   if (is_version(report.kind)) exam.state = ExamState::validated;
   exam.reports.push_back(std::move(report));
@@ -91,8 +94,7 @@ class StoredTexts {
     if (!std::visit(admit, stored.report)) return;
     const bool is_new = exam->reports.size() > count_before;
     if (!exam->parent || exam->purpose == Purpose::replacement) {
-      for_hospitals.push_back(is_new && !exam->regions.empty() ? with_newest_text(stored, *exam)
-                                                               : stored);
+      for_hospitals.push_back(is_new ? with_newest_text(stored, *exam) : stored);
     } else if (is_new) {
       add_to_parent(stored, *exam, draft);
     }
@@ -134,7 +136,8 @@ class StoredTexts {
 replies::StoredExam stored_exam(const View& v, const Exam& committed, Exam& copy) {
   copy.held_texts.clear();
   const replies::ExamDetail all = exam_detail(v, copy);
-  return {all.exam, {all.reports.begin() + std::ssize(committed.reports), all.reports.end()}};
+  const auto stored = std::ssize(copy.reports) - std::ssize(committed.reports);
+  return {all.exam, {all.reports.end() - stored, all.reports.end()}};
 }
 
 }  // namespace

@@ -38,6 +38,7 @@ WaitKind wait_of(TaskKind task) {
   constexpr WaitKind none = stale_exam;  // no exam has TaskKind::none
   constexpr WaitKind by_task[] = {
 #define TASK(name, owner) name,
+#include "messages/types/node/basis.hpp"
 #include "messages/types/tasks.inc"
 #undef TASK
   };
@@ -134,6 +135,7 @@ std::optional<Awaited> next_step(const Exam& exam) {
     case ExamState::held:
       return step_of_hold(exam);
     case ExamState::validated:
+      if (is_report_suspended(exam)) break;  // the task ack_change has its own wait
       return step_of_signed(exam);
     case ExamState::delivered:
       if (!exam.open_by || std::ranges::any_of(exam.tasks, room::is_result_call, &Task::kind))

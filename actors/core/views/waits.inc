@@ -43,7 +43,7 @@ TASK_WAIT(new_report, reading_waits, "revise_report close_task", "The replacemen
 TASK_WAIT(hand_over, none, "keep give close_task", "A decision at the end of the hospital's on-call period")
 TASK_WAIT(identity, task_waits, "same_patient join_exams other_patient", "A check of the patient's identity")
 TASK_WAIT(review_change, task_waits, "revise_protocol close_task", "The review of a changed order")
-TASK_WAIT(ack_change, task_waits, "ack_change close_task", "The author to check the report against a change")
+TASK_WAIT(ack_change, task_waits, "confirm_report revise_report ack_change close_task", "The author to check the report against a change")
 TASK_WAIT(urgency_asked, request_waits, "set_urgency close_task", "The answer to a request for P0")
 TASK_WAIT(phone_hospital, call_waits, "close_task", "A call to a hospital whose centre is lost")
 TASK_WAIT(settle_late, task_waits, "keep_late close_task", "The comparison of two reports")
@@ -61,7 +61,8 @@ TASK_WAIT(stale_exam, none, "cancel close_task", "A decision on an exam that has
 TASK_WAIT(images_stalled, hospital_waits, "acquisition_complete close_task", "A call about incomplete images")
 TASK_WAIT(unapproved_scan, task_waits, "close_task", "A call about a scan that was not approved")
 TASK_WAIT(unsent_revision, reading_waits, "revise_report close_task", "A held text to be reviewed and sent")
-TASK_WAIT(wrong_chart, call_waits, "close_task", "A call to remove a report from another chart")
+TASK_WAIT(wrong_chart, call_waits, "close_task", "A call to remove a report from another chart, or one that is recalled")
 TASK_WAIT(ai_result, task_waits, "close_task", "A check of an AI result")
 TASK_WAIT(unread_answer, none, "revise_report close_task", "A colleague's review or opinion to be read")
+TASK_WAIT(unconfirmed_side, task_waits, "revise_report close_task", "The author to check a side that contradicts the order")
 #undef TASK_WAIT

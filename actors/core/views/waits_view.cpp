@@ -12,9 +12,11 @@
 #include "actors/core/room/rules/shared_readings.hpp"
 #include "actors/core/views/readings_view.hpp"
 #include "actors/core/views/waits.hpp"
+#include "messages/hl7/reports/report.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/base/limits.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/node/basis.hpp"
 #include "messages/types/node/region_headings.hpp"
 
 namespace vigie::views {
@@ -112,6 +114,8 @@ std::string shortened_regions(const std::string& text) {
 
 /// The text that stands, followed by its addenda.
 std::vector<CallItem> results_to_say(const Exam& exam, Extent extent) {
+  if (is_report_suspended(exam))
+    return {{CallSubject::withdrawal, Role::requester, std::string(hl7::recall_explanation)}};
   std::vector<CallItem> items;
   for (const Report& report : exam.reports) {
     const bool stands =
@@ -187,7 +191,8 @@ bool is_finding_removed(const Exam& exam, const replies::CriticalRow& line) {
   const auto is_outside_report = [](const replies::CriticalMarkRow& mark) {
     return !mark.text.empty() && !mark.outdated;
   };
-  if (!room::critical_mark(exam).empty() || std::ranges::any_of(line.marks, is_outside_report))
+  if (is_report_suspended(exam) || !room::critical_mark(exam).empty() ||
+      std::ranges::any_of(line.marks, is_outside_report))
     return false;
   const LogIndex raised =
       exam.critical_marks.empty() ? LogIndex{} : exam.critical_marks.back().index;

@@ -70,6 +70,7 @@ LocalOpening::LocalOpening(Host& shared, LocalRoomPorts& node, LocalJournal jour
       record_(record),
       return_(shared, host_, node, record_),
       hazards_(shared, host_, node),
+      orders_(shared, host_, node),
       is_resumed_(!journal.record.empty()) {}
 
 void LocalOpening::store(LocalRecord record) {

@@ -8,6 +8,7 @@
 #include "actors/host/alone/local_ports.hpp"
 #include "actors/host/alone/local_record.hpp"
 #include "actors/host/alone/local_return.hpp"
+#include "actors/host/alone/order_sharing.hpp"
 #include "actors/host/host.hpp"
 
 namespace vigie::actors {
@@ -29,6 +30,7 @@ class LocalOpening {
   const Host& host() const { return host_; }
   LocalReturn& handover() { return return_; }
   HazardSharing& hazards() { return hazards_; }
+  OrderSharing& orders() { return orders_; }
   const LocalRecord& record() const { return record_; }
   /// The room is founded, and would be after a crash too: clients and hospitals may use it.
   bool is_ready() const { return is_ready_; }
@@ -47,6 +49,7 @@ class LocalOpening {
   LocalRecord record_;
   LocalReturn return_;
   HazardSharing hazards_;
+  OrderSharing orders_;
   std::uint64_t record_no_ = 0, synced_no_ = 0;  ///< writes of the record
   bool is_resumed_;                              ///< until the first pump()
   bool is_ready_ = false;

@@ -97,11 +97,12 @@ void Rooms::follow_quarantine(Now now) {
   needs_pump_ = true;
 }
 
-/// Passes hazards and exams between the two rooms.
+/// Passes changed orders, hazards and exams between the two rooms.
 void Rooms::exchange(Now now) {
   if (status().room == 0 || status().state != mode_.state() || probation_ends_) return;
   const bool is_returning = status().state == LocalState::returning;
   if (is_returning && !opening_->is_stored()) return;
+  if (is_returning && opening_->orders().work(now)) needs_pump_ = true;
   if (opening_->hazards().work(now, is_returning)) needs_pump_ = true;
   LocalReturn& handover = opening_->handover();
   if (is_returning ? handover.work(now) : handover.take_back(now)) needs_pump_ = true;

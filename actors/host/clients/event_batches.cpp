@@ -5,6 +5,7 @@
 
 #include "actors/core/delivery/jobs.hpp"
 #include "actors/core/room/reader_sessions.hpp"
+#include "actors/core/room/replay/level_12.hpp"
 #include "actors/core/room/rules/levels.hpp"
 
 namespace vigie::actors {
@@ -49,6 +50,7 @@ void EventBatches::add_pending_deliveries(ExamId id, AppliedBatch& batch) const 
     if (is_ordered && &row != first_pending(*exam, row.recipient)) continue;
     auto job = delivery::job_for(*exam, row, directory());
     if (!job) continue;
+    if (!room::levels::binds_texts(room_.level())) room::replay::infer_bases(job->record);
     job->dates = batch.dates;
     job->index = batch.to;
     job->has_dated_id = room::levels::dates_message_ids(room_.level());

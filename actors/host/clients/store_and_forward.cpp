@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/host/clients/signed_texts.hpp"
 #include "messages/codec/proposal_codec.hpp"
 #include "messages/codec/stored_reports_codec.hpp"
 #include "messages/types/base/holds.hpp"
@@ -32,7 +33,7 @@ std::string StoredReports::text() const {
 
 bool StoredReports::has(const FileReport& report) const {
   return std::any_of(all_.begin(), all_.end(),
-                     [&](const FileReport& r) { return r.report == report.report; });
+                     [&](const FileReport& r) { return is_same_text(r, report); });
 }
 
 bool StoredReports::keep(FileReport report) {
@@ -101,6 +102,7 @@ std::optional<FileReport> StoreAndForward::report_in(Now now, const Pending& pen
   }
   unforwarded.revision = directory().revision();
   unforwarded.written = shell_.clock.at(now);
+  unforwarded.images = images_of(room_.state(), exam_of(proposal->command));
   if (auto* sign = std::get_if<Sign>(&proposal->command)) {
     unforwarded.report = std::move(*sign);
   } else if (auto* preliminary = std::get_if<Preliminary>(&proposal->command)) {
@@ -112,6 +114,7 @@ std::optional<FileReport> StoreAndForward::report_in(Now now, const Pending& pen
   } else {
     return std::nullopt;
   }
+  state_revision(room_.state(), unforwarded);
   return unforwarded.author && report_of(unforwarded) ? std::optional(std::move(unforwarded))
                                                       : std::nullopt;
 }
@@ -173,14 +176,7 @@ void StoreAndForward::forget_if_there(const Command& command, const Answer& answ
   const bool is_late = holds_any<Sign>(command) &&
                        (answer.code == Errc::stale || answer.code == Errc::already_final);
   if (answer.code != Errc::ok && !is_late) return;
-  const auto is_it = [&](const FileReport& unforwarded) {
-    return std::visit(
-        [&](const auto& report) {
-          const auto* same = std::get_if<std::decay_t<decltype(report)>>(&command);
-          return same && *same == report;
-        },
-        unforwarded.report);
-  };
+  const auto is_it = [&](const FileReport& stored) { return is_same_text(stored, command); };
   const auto& all = stored_.all();
   const auto at = std::find_if(all.begin(), all.end(), is_it);
   if (at != all.end()) forget(FileReport(*at));
@@ -192,6 +188,7 @@ void StoreAndForward::file(Now now) {
     const ReportId id = report_of(report);
     if (!forwarding_.insert(id).second) continue;
     FileReport dated = report;
+    check_side(room_.state(), dated);
     if (const auto stored = guessed_.find(id); stored != guessed_.end()) {
       const FedTime written = shell_.now(now) - (now.boot - stored->second);
       if (!is_within(written - report.written)) dated.written = written;

@@ -183,6 +183,8 @@ void Leadership::extend_calendars(Now now) {
 }
 
 void Leadership::raise_level(Now now) {
+  // A local room keeps the level that it was opened at, so that every centre can read its export.
+  if (settings_.local_room) return;
   Level common = level_max;
   for (const Member& m : replica_.members()) {
     if (m.site == settings_.self) continue;

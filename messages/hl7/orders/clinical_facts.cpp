@@ -277,6 +277,14 @@ clinical::Procedure typed_procedure(const Sealed& payload) {
   return clinical::completed(std::move(stated), anatomy);
 }
 
+Side question_side_of(const Sealed& payload) {
+  std::vector<std::string> questions;
+  for (const ContextItem& item : payload.context) {
+    if (item.code == "question") questions.push_back(own_words(item));
+  }
+  return sides_in_report(support::join(questions, ". "));
+}
+
 clinical::Facts facts_of(const Sealed& payload, AgeClass age_class) {
   clinical::Facts out;
   out.hazards = hazards_of(payload, age_class);
@@ -294,7 +302,7 @@ clinical::Facts facts_of(const Sealed& payload, AgeClass age_class) {
       if (!clinical::is_remark_without_caveat(note)) out.information.push_back(note);
     }
   }
-  out.question_side = sides_in_report(support::join(out.questions, ". "));
+  out.question_side = question_side_of(payload);
   return out;
 }
 

@@ -40,6 +40,9 @@ clinical::Procedure typed_procedure(std::string_view procedure);
 /// As the hospital last stated it.
 clinical::Procedure typed_procedure(const Sealed& payload);
 
+/// The sides that the clinical questions name.
+Side question_side_of(const Sealed& payload);
+
 clinical::Facts facts_of(const Sealed& payload, AgeClass age_class = AgeClass::unknown);
 /// The request's own attributes count where its payload has none.
 clinical::Facts facts_of(const Request& request);

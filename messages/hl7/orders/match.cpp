@@ -16,10 +16,12 @@
 
 #include "messages/clinical/procedure.hpp"
 #include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/hl7/orders/provenance.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/types/node/basis.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -294,7 +296,10 @@ bool is_further(const Known& known, const Wanted& wanted) {
   if (known.accession == Numbers::others || is_second_procedure)
     return !known.is_listed() || known.fit == Fit::listed;
   if (is_superseded(known, wanted)) return false;
-  if (is_other_side && !is_new(order)) return false;  // a correction of the side
+  const bool reverses_question =
+      known.asked.side == Side::none &&
+      are_opposite(question_side_of(known.sealed), question_side_of(wanted.sealed));
+  if ((is_other_side || reverses_question) && !is_new(order)) return false;  // a corrected side
   // Nothing numbers the two apart. An exam without a report can still follow the change.
   if (!is_final(known.exam->state) || known.is_listed()) return false;
   if (asks_another) return true;

@@ -63,8 +63,8 @@ REMARK(same_patient, "identity", "même patient que {}, dit l'hôpital ; {} en f
        "the hospital says that this is the patient of {}; {} makes them one exam")
 REMARK(misfiled, "identity", "le compte rendu est parti sous l'identité de {} (numéro {}) ; selon l'hôpital, cet examen est celui de {} : {}",
        "the report was sent for {} (number {}); the hospital says that this exam belongs to {}: {}")
-REMARK(will_withdraw, "", "une fois la modification vérifiée, il sera retiré du premier dossier",
-       "once the change is checked, it will be withdrawn from the first chart")
+REMARK(will_withdraw, "", "il sera retiré du premier dossier",
+       "it will be withdrawn from the first chart")
 REMARK(cannot_withdraw, "", "appeler l'hôpital pour faire corriger les deux dossiers, car un retrait du compte rendu n'atteint pas le premier",
        "phone the hospital to have both charts corrected, because a withdrawal does not reach the first")
 REMARK(doubtful_patient, "identity", "selon l'hôpital, {} celui de {} (numéro {}) : vérifier de qui est cet examen",

@@ -28,8 +28,8 @@ struct Row {
   std::string_view observation;    ///< OBX-11
 };
 
-Row row_of(ReportEvent event, const Feed& feed) {
-  switch (event) {
+Row row_of(const ReportContent& content, const Feed& feed) {
+  switch (content.event) {
     case ReportEvent::accepted:
       return {"OK", "", "", "F"};
     case ReportEvent::refused:
@@ -48,7 +48,7 @@ Row row_of(ReportEvent event, const Feed& feed) {
       return feed.addendum == FeedAddendum::append ? Row{"RE", "CM", "F", "F"}
                                                    : Row{"RE", "CM", "C", "C"};
     case ReportEvent::withdrawn:
-      return {"RE", "CM", "C", feed.cda ? "D" : "W"};
+      return {"RE", "CM", "C", feed.cda && !content.is_recall ? "D" : "W"};
   }
   return {"RE", "CM", "F", "F"};
 }
@@ -124,7 +124,7 @@ std::string text_value(std::string_view text) {
 class ReportWriter {
  public:
   ReportWriter(const Sealed& sealed, const ReportContent& content, const Feed& feed)
-      : sealed_(sealed), content_(content), feed_(feed), row_(row_of(content.event, feed)) {}
+      : sealed_(sealed), content_(content), feed_(feed), row_(row_of(content, feed)) {}
 
   /// @param ordered The side that the order has now.
   std::string write(const ReportHistory& history, Side ordered) {
@@ -322,14 +322,21 @@ class ReportWriter {
     if (is_side_disputed(sealed_)) {
       out += remark("COTE_A_VERIFIER^Côté à vérifier^L", disputed_side_warning).text();
     }
-    if (history.misses_change) {
-      std::string text =
-          "ATTENTION : la demande a été modifiée et ce compte rendu a été rédigé sans connaître "
-          "cette modification.";
+    if (content_.is_recall) {
+      std::string text = "ATTENTION : la demande a été modifiée, son compte rendu est suspendu.";
       if (ordered != Side::none) {
         text.append(" Côté actuellement demandé : ").append(side_in_french(ordered)).append(".");
       }
       out += remark("DEMANDE_MODIFIEE^Demande modifiée^L", text).text();
+    }
+    if (history.images_read > 0) {
+      out += remark("IMAGES_NON_LUES^Images non lues^L", unread_images_warning(history.images_read))
+                 .text();
+    }
+    for (int number = 0; const std::string& change : history.preliminary_changes) {
+      out += remark("MODIFIE_DEPUIS_PRELIMINAIRE^Modifié depuis le préliminaire^L", change)
+                 .set(4, std::to_string(++number))
+                 .text();
     }
     int number = 0;
     for (const std::string& finding : history.preliminary_findings) {
@@ -376,6 +383,8 @@ class ReportWriter {
 
   /// The whole current text; an addendum stands first in it.
   std::string whole_text() const {
+    if (content_.is_recall)
+      return std::string(recall_headline) + ". " + std::string(recall_explanation);
     if (content_.event == ReportEvent::withdrawn) {
       return "COMPTE RENDU RETIRÉ" + (content_.reason.empty() ? "" : " : " + content_.reason);
     }
@@ -473,6 +482,11 @@ class ReportWriter {
 
 }  // namespace
 
+std::string unread_images_warning(std::uint32_t images_read) {
+  return "ATTENTION : ce compte rendu ne couvre que les " + std::to_string(images_read) +
+         " images reçues avant sa rédaction. D'autres sont arrivées depuis, et n'ont pas été lues.";
+}
+
 std::string with_addendum(std::string_view addendum, std::string_view text) {
   return "ADDENDUM\n" + std::string(addendum) + "\n\n" + std::string(text);
 }
@@ -493,7 +507,7 @@ Result<std::string> build_report(std::string_view sealed, const ReportContent& c
     sent.sections = sections_of(spelled(sent.text, Repertoire::unicode));
   sent = with_texts_spelled(std::move(sent), *opened, charset);
   const Side ordered = side_to_report(*opened, content);
-  sent.side = history.misses_change ? Side::none : ordered;
+  sent.side = content.is_recall ? Side::none : ordered;
   if (is_side_disputed(*opened) && !is_answer(content.event)) {
     for (std::string* text : {&opened->obr4, &opened->procedure, &sent.procedure})
       *text = without_side(*text);

@@ -76,15 +76,27 @@ struct ReportContent {
   ReportDocument document;
   std::string accession = {};              ///< for an order that has no OBR-18 to echo
   std::vector<Clinician> co_authors = {};  ///< of a split report, besides `reader`
+  /// With `withdrawn`: the order has changed. The message has no text of the report, and no
+  /// document.
+  bool is_recall = false;
 };
 
 /// The events before and after a report that an ORU mentions in addition to its text.
 struct ReportHistory {
-  /// The report was written without knowledge of a change of the order. The message then names no
-  /// side as the report's, and says so.
-  bool misses_change = false;
   std::vector<std::string> preliminary_findings;  ///< the critical ones, in words
+  /// Passages of the preliminary report that this one has changed or lacks, each as a sentence.
+  std::vector<std::string> preliminary_changes = {};
+  std::uint32_t images_read = 0;  ///< if more images have arrived since it was written; else 0
 };
+
+/// What a hospital gets in place of a report that was written for another order.
+inline constexpr std::string_view recall_headline = "COMPTE RENDU SUSPENDU";
+inline constexpr std::string_view recall_explanation =
+    "La demande a été modifiée (patient, côté ou acte) depuis sa rédaction. N'utilisez aucun "
+    "compte rendu déjà reçu pour cet examen : un compte rendu valable pour la demande actuelle "
+    "suivra. En cas d'urgence, appelez le radiologue.";
+/// What a report says if more than its `images_read` images have arrived.
+std::string unread_images_warning(std::uint32_t images_read);
 
 /// The whole text once `addendum` has come to it: it stands first.
 std::string with_addendum(std::string_view addendum, std::string_view text);

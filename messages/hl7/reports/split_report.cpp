@@ -43,7 +43,8 @@ std::vector<std::string_view> region_texts(std::string_view text) {
 std::string_view incomplete_line(std::string_view text) {
   if (!is_split_report(text)) return {};
   std::string_view opening = region_blocks(text).front().text;
-  opening.remove_prefix(std::min(opening.find(incomplete_notice), opening.size()));
+  while (!opening.empty() && !opening.starts_with(incomplete_headline))
+    opening.remove_prefix(std::min(opening.find('\n'), opening.size() - 1) + 1);
   return opening.substr(0, opening.find('\n'));
 }
 

@@ -258,6 +258,27 @@ REASON(167, no_proposed_identity,
        "aucune identité à appliquer : demander à l'hôpital de corriger ou de fusionner le dossier")
 REASON(166, countersigned, "a reviewer has edited and signed this report",
        "un senior a modifié et signé ce compte rendu")
+REASON(173, report_outdated,
+       "the report was written for another order, and is not sent: confirm it for this one (confirm_report), correct it or withdraw it",
+       "le compte rendu a été rédigé pour une autre demande, il est SUSPENDU : confirmez-le, rectifiez-le ou retirez-le")
+REASON(174, needs_radiologist,
+       "only an autonomous radiologist can confirm a text for this change",
+       "seul un radiologue senior peut confirmer un texte pour cette modification")
+REASON(175, withdrawal_needs_senior,
+       "a senior has signed this report, so it is not withdrawn yet: phone them or the duty head now",
+       "un senior a signé ce compte rendu, il n'est PAS ENCORE RETIRÉ : appelez-le tout de suite, ou le chef de garde")
+REASON(176, side_unconfirmed,
+       "your text names only the side opposite to the request: it is stored, and was not sent; correct it, or confirm its read-back",
+       "votre texte ne cite que le côté opposé à la demande : il est conservé, NON ENVOYÉ ; corrigez-le, ou confirmez sa relecture")
+REASON(177, revision_needed,
+       "the order has changed in a way that this command does not cover: read it, and give its revision",
+       "la demande a changé, et cette commande ne le couvre pas : relisez-la, et indiquez sa révision")
+REASON(178, newer_item,
+       "this is recorded for the oldest item only, and a newer one is still open: open the exam again",
+       "c'est noté pour le plus ancien élément seulement, un autre reste à voir : rouvrez l'examen")
+REASON(179, task_has_new_item,
+       "something new has been added to this task: open the exam again, and check it first",
+       "un nouvel élément s'est ajouté à cette tâche : rouvrez l'examen, et vérifiez-le d'abord")
 REASON(168, heading_needed,
        "you have read several regions: write each corrected text under its heading line in the report",
        "vous avez lu plusieurs régions : écrivez chaque texte rectifié sous sa ligne de titre du compte rendu")

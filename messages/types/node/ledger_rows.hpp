@@ -36,9 +36,7 @@ inline bool is_missing_report(const Delivery& row) {
 }
 
 /// The exam is not DELIVERED before this row is acknowledged.
-inline bool is_awaited(const Delivery& row) {
-  return !row.is_notice() || row.kind() == DeliveryKind::chart_withdrawal;
-}
+inline bool is_awaited(const Delivery& row) { return !row.is_notice() || row.is_retraction(); }
 
 /// The hospital does not accept this signed version, and a later one waits behind it.
 inline bool has_later_version(const Exam& exam, const Delivery& row) {

@@ -1,6 +1,7 @@
 // The lines that the room writes into the report of a split exam (T59). They are part of level 12.
 //
 //   COMPTE RENDU INCOMPLET. Lecture en cours : RÉGION RACHIS.
+//   COMPTE RENDU INCOMPLET. Non couvert par ce compte rendu : RÉGION COU.   (from level 13 on)
 //   AUTRES RÉGIONS - LECTURE : NAME (RPPS NUMBER) - RELECTURE : NAME (RPPS NUMBER)
 //   RÉGION THORAX - LECTURE : NAME (RPPS NUMBER) - PROVISOIRE
 #pragma once
@@ -12,6 +13,10 @@
 namespace vigie {
 
 inline constexpr std::string_view incomplete_notice = "COMPTE RENDU INCOMPLET. Lecture en cours : ";
+inline constexpr std::string_view incomplete_headline = "COMPTE RENDU INCOMPLET. ";
+inline constexpr std::string_view uncovered_label = "Non couvert par ce compte rendu : ";
+/// Stands before a typed line that would otherwise be taken for one of the room's (T75).
+inline constexpr std::string_view quotation_mark = "> ";
 inline constexpr std::string_view other_regions_title = "AUTRES RÉGIONS";
 inline constexpr std::string_view region_title_start = "RÉGION ";
 inline constexpr std::string_view region_reader_label = " - LECTURE : ";
@@ -35,6 +40,11 @@ inline std::string_view without_blank_ends(std::string_view text) {
   constexpr std::string_view blanks = " \t\r\n";
   text.remove_prefix(std::min(text.find_first_not_of(blanks), text.size()));
   return text.substr(0, text.find_last_not_of(blanks) + 1);
+}
+
+inline std::string_view without_notice_line(std::string_view text) {
+  if (!text.starts_with(incomplete_headline)) return text;
+  return text.substr(std::min(text.find('\n'), text.size()));
 }
 
 /// Words that a doctor has typed at the end of a heading's line belong to the text.

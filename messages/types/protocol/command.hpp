@@ -193,6 +193,7 @@ struct Preliminary {
   std::string text;
   std::string critical = {};   ///< as in Sign
   std::uint32_t revision = 0;  ///< as in Sign
+  SideCheck side_check = {};
   bool operator==(const Preliminary&) const = default;
 };
 /// A validated report. Kept whatever its epoch (T16b).
@@ -202,12 +203,13 @@ struct Sign {
   ReportId report;
   std::string text;
   std::string critical = {};   ///< coded finding that the hospital must acknowledge; empty: none
-  std::uint32_t revision = 0;  ///< Stops::revision() as its author saw it; 0: not stated; level 11
+  std::uint32_t revision = 0;  ///< Stops::revision() as its author saw it; 0: nothing new (T76)
   /// The exam's `result_index` when its author was shown the colleagues' answers; level 12.
   LogIndex seen = {};
   /// On a review: the text becomes the reviewed exam's report. It is the `countersign.index` that
   /// the reviewer was shown; level 12.
   LogIndex countersigns = {};
+  SideCheck side_check = {};
   bool operator==(const Sign&) const = default;
 };
 /// The reader's choice about a LATE report of another (T16b).
@@ -364,6 +366,7 @@ struct FileReport {
   FedTime written;  ///< as the door counted
   std::variant<Sign, Preliminary, ReviseReport> report;
   std::uint16_t revision = 0;  ///< Report::revision
+  std::uint32_t images = 0;    ///< that the exam had in the node's copy; 0: not known
   bool operator==(const FileReport&) const = default;
 };
 ReportId report_of(const FileReport& kept);

@@ -293,3 +293,6 @@ COMMAND(RecordCall, record_call, exam, (assistant, regulator, reader, duty_head)
 COMMAND(DeferWait, defer_wait, exam_reason, (assistant, regulator, reader, duty_head),
         "postpones the escalation of a wait for a bounded time; a reader can only for their own exam",
         "alerte reportée")
+COMMAND(ConfirmReport, confirm_report, exam, (reader, regulator, duty_head),
+        "confirms an outdated report for the changed order; a regulator can only for another chart",
+        "compte rendu confirmé")

@@ -116,3 +116,5 @@ EVENT(113, instructions_received, InstructionsReceived, "consignes reçues par l
 EVENT(114, wait_deferred, WaitDeferred, "alerte reportée :")
 EVENT(115, report_returned, ReportReturned, "compte rendu à signer de nouveau :")
 EVENT(116, critical_raised, CriticalRaised, "RÉSULTAT CRITIQUE signalé :")
+EVENT(117, report_outdated, ReportOutdated, "COMPTE RENDU SUSPENDU, la demande a changé :")
+EVENT(118, report_confirmed, ReportConfirmed, "compte rendu confirmé pour la nouvelle demande :")

@@ -48,7 +48,7 @@ struct AckReport {
 /// The sender has seen the instructions that are addressed to their role (T57).
 struct AckInstructions {
   ExamRef exam;
-  std::uint32_t through = 0;  ///< Instruction::number of the newest that was shown; 0: all
+  std::uint32_t through = 0;  ///< the newest Instruction::number shown; 0: only the oldest
   bool only_opened = false;   ///< they were displayed, and the person has confirmed nothing
   bool operator==(const AckInstructions&) const = default;
 };
@@ -138,7 +138,7 @@ struct CloseTask {
   std::uint32_t revision = 0;  ///< Stops::revision() as it was shown; 0: not stated
   /// For the task `identity`: the exam takes the identity that the hospital gave. Level 12.
   bool same_patient = false;
-  LogIndex seen = {};  ///< for unread_answer and critical_result, as in TellResult
+  LogIndex seen = {};  ///< the task's `newest_item`, or else as in TellResult
   bool operator==(const CloseTask&) const = default;
 };
 
@@ -154,7 +154,7 @@ struct PostMessage {
 /// Marks the messages to the sender's role as read.
 struct ReadMessages {
   ExamId exam;
-  MessageId through = {};  ///< the newest message that was shown; 0: all
+  MessageId through = {};  ///< the newest message that was shown; 0: only the oldest unread one
   bool operator==(const ReadMessages&) const = default;
 };
 
@@ -192,6 +192,14 @@ struct AskRead {
   std::string question;  ///< a code or a paragraph; never a patient's data
   bool operator==(const AskRead&) const = default;
 };
+/// Whether a text that contradicts the order's side may be signed (T77). From level 13 on.
+struct SideCheck {
+  std::uint64_t confirmed = 0;  ///< the read-back's token, once its author has confirmed it
+  bool is_queued = false;       ///< it was signed while no centre could read it back
+  /// The text contradicts the side, and `confirmed` is not its token. Set by the entry node.
+  bool is_open = false;
+  bool operator==(const SideCheck&) const = default;
+};
 /// T19, T27: an addendum, a correction or a withdrawal of a validated report.
 struct ReviseReport {
   ExamId exam;
@@ -203,7 +211,14 @@ struct ReviseReport {
   bool drops_critical = false;
   std::uint32_t revision = 0;  ///< as in Sign; ignored for a withdrawal
   LogIndex seen = {};          ///< as in Sign
+  SideCheck side_check = {};
   bool operator==(const ReviseReport&) const = default;
+};
+/// The report still holds for the changed order, and becomes deliverable again (T74).
+struct ConfirmReport {
+  ExamId exam;
+  std::uint32_t revision = 0;  ///< Stops::revision() as it was shown; required
+  bool operator==(const ConfirmReport&) const = default;
 };
 /// Makes deliveries pending again. Later versions follow the one that is sent again, so that the
 /// hospital receives the newest text last.

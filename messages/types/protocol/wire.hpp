@@ -21,7 +21,7 @@ namespace vigie {
 inline constexpr std::uint16_t protocol_version_min = 1;
 inline constexpr std::uint16_t protocol_version = 1;
 /// The room's level that this build can apply.
-inline constexpr Level level_max{12};
+inline constexpr Level level_max{13};
 /// From this level on, every node can receive a directory above limits::directory_frame_bytes.
 inline constexpr Level large_directory_level{9};
 

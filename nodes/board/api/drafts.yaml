@@ -84,6 +84,11 @@ components:
             enum: [opposite_side, sides_differ, normal_conclusion, empty_conclusion, unfilled_field, unread_message, critical_lost, cancel_asked,
                    colleague_answer, region_unread, replaces_report, in_progress]
         questions: {type: object, additionalProperties: {type: string}, description: Each warning in words.}
+        confirmed:
+          type: string
+          description: >-
+            A decimal number that stands for this very text and the order's side. Once the author has confirmed the questions,
+            send it as `confirmed` in `sign`, `preliminary` or `revise_report`. A text with `opposite_side` is not sent without it.
         critical: {type: string, description: The critical finding of the text that a correction or a countersignature replaces.}
         images_changed: {type: string, description: "One more question, unless you know that the author has reloaded the images."}
         seen:

@@ -9,6 +9,7 @@
 #include "messages/types/base/limits.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/node/applied.hpp"
+#include "messages/types/node/basis.hpp"
 #include "messages/types/node/identities.hpp"
 #include "messages/workflow/report_review.hpp"
 #include "nodes/board/exams/recent_exams.hpp"
@@ -36,8 +37,17 @@ PersonId signer_of(const replies::ReportRow& report, const Directory& directory)
   return is_named ? std::ranges::find(people, report.author, &Person::name)->id : report.author_id;
 }
 
-Report signed_text_of(const replies::ReportRow& row, const Directory& directory) {
+/// A row says that its text is outdated, and not in what. The printer needs no more than that.
+Basis basis_of(const replies::ReportRow& row, const Exam& record) {
+  Basis basis{.is_set = true, .order = current_order(record), .images = row.images_read};
+  if (row.misses_change) basis.order.unknown = Concerns::of(Concern::procedure);
+  return basis;
+}
+
+Report signed_text_of(const replies::ReportRow& row, const Exam& record,
+                      const Directory& directory) {
   Report report;
+  report.id = row.report;
   report.kind = row.kind;
   report.version = row.version;
   report.author = signer_of(row, directory);
@@ -47,6 +57,12 @@ Report signed_text_of(const replies::ReportRow& row, const Directory& directory)
   report.text = row.text;
   report.revision = row.revision;
   report.critical = row.critical;
+  report.basis = basis_of(row, record);
+  if (row.kind == ReportKind::late && row.sent_as) {
+    const bool was_preliminary = row.sent_as == replies::SentAs::preliminary;
+    report.sent_locally = was_preliminary ? LocalSending::preliminary : LocalSending::final_;
+  }
+  report.is_partial = row.images_read > 0;
   return report;
 }
 
@@ -70,6 +86,7 @@ Exam printed_record(const replies::ExamDetail& exam, const Directory& directory)
   record.first_image_at = {exam.first_image_at.value};
   record.critical = exam.critical;
   record.dose = exam.dose;
+  record.images = exam.images;
   if (exam.has(ExamFlag::goes_preliminary)) record.flags = ExamFlag::goes_preliminary;
   if (const auto parent = parse_exam_number(directory, exam.parent)) {
     record.parent = *parent;
@@ -85,7 +102,10 @@ Exam printed_record(const replies::ExamDetail& exam, const Directory& directory)
           {mark.finding, {}, {}, mark.purpose.value_or(Purpose::none), {}, {mark.at.value}});
   }
   for (const replies::ReportRow& row : exam.reports) {
-    record.reports.push_back(signed_text_of(row, directory));
+    record.reports.push_back(signed_text_of(row, record, directory));
+    if (row.draft.empty()) continue;
+    record.countersignatures.push_back({row.report, record.reports.back()});
+    record.countersignatures.back().draft.text = row.draft;
   }
   return record;
 }
@@ -107,6 +127,16 @@ Result<DeliveryJob> report_source(const replies::ExamDetail& exam, const Directo
   }
   if (job.record.received_at) job.feed = job.hospital.feed;
   return job;
+}
+
+delivery::DerivedByNode derived_by_node(const replies::ReportRow& row) {
+  std::vector<hl7::ChangedPassage> passages;
+  for (const replies::ReportChange& change : row.dropped_passages) {
+    passages.push_back({change.heading, {}, {}});
+    for (const replies::TextRun& run : change.before)
+      passages.back().before.push_back({run.text, run.changed});
+  }
+  return {row.document_id, std::move(passages)};
 }
 
 /// nullopt: the newest.
@@ -149,9 +179,9 @@ void render_with_directory(PdfService& service, const Call& call, const replies:
   auto job = report_source(exam, call.directory(), version);
   if (!job) return call.refuse(job.error());
   const auto row = std::ranges::find(exam.reports, job->version, &replies::ReportRow::version);
-  auto report = delivery::printed_report(*job, call.directory(), service.clocks.of(*job),
-                                         delivery::PrintedAs::current_copy,
-                                         row == exam.reports.end() ? "" : row->document_id);
+  auto report = delivery::printed_report(
+      *job, call.directory(), service.clocks.of(*job), delivery::PrintedAs::current_copy,
+      row == exam.reports.end() ? delivery::DerivedByNode{} : derived_by_node(*row));
   if (!report && report.error().code == Errc::not_found) {
     return call.refuse(404, "not_found", "The exam has no such report.",
                        "Cet examen n'a pas ce compte rendu.");
@@ -208,6 +238,7 @@ WebAnswer read_back_answer(const WebRequest& request, const RecentExams::Entry& 
   Json reply = {{"text", review->text},
                 {"altered", review->text != typed.text},
                 {"warnings", Json::array()},
+                {"confirmed", std::to_string(review->token)},
                 {"unfilled_fields", review->unfilled_fields}};
   if (exam.file.seen) reply["seen"] = exam.file.seen.value;
   if (exam.has_image_change)

@@ -172,6 +172,12 @@ void add_vital_cue(const Exam& exam, Request newer, const Directory& directory, 
   if (after > exam.vital_cue) out.add(Impact::inform, Concern::question);
 }
 
+/// The room needs it only for an order that states no side.
+Side side_in_question(const Request& request, const hl7::Sealed& payload) {
+  const Side side = request.side == Side::none ? hl7::question_side_of(payload) : Side::none;
+  return side == Side::both ? Side::none : side;
+}
+
 }  // namespace
 
 Assessment assess(const Exam& exam, const Request& newer, const Directory& directory) {
@@ -190,6 +196,7 @@ Assessment assess(const Exam& exam, const Request& newer, const Directory& direc
   if (clinical_part(known, before) != clinical_part(whole, after)) {
     add_clinical(known, whole, directory.protocol(exam.protocol), out);
     add_vital_cue(exam, whole, directory, out);
+    out.question_side = side_in_question(whole, after);
   }
   add_unapplied(before, after, out);
   add(patient_difference(before, after));
@@ -215,6 +222,7 @@ Assessment assess_new(const Request& request, const Directory& directory) {
   Assessment out{Impact::quiet};
   out.vital_cue = presentation::vital_cue_of(directory, request);
   out.sets_vital_cue = out.vital_cue != VitalCue::none;
+  out.question_side = side_in_question(request, payload);
   add_unapplied({}, payload, out);
   const Protocol* protocol = directory.protocol(request.protocol);
   const std::vector<clinical::Hazard> hazards = hl7::hazards_of(payload, request.age_class);

@@ -9,6 +9,7 @@
 #include "messages/types/protocol/assignment_events.hpp"
 #include "messages/types/protocol/request_rank.hpp"
 #include "messages/workflow/protocols.hpp"
+#include "messages/workflow/side_check.hpp"
 #include "nodes/vigie/console/worker.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
@@ -90,8 +91,16 @@ class Reading final : public Robot {
   }
 
   void follow_colleagues(const Event& event) {
-    if (event.kind == EventKind::task_opened && event.text == name_of(TaskKind::unread_answer))
-      session_->send(CloseTask{event.exam, TaskKind::unread_answer, "lecture simulée"});
+    for (const TaskKind task : {TaskKind::unread_answer, TaskKind::unconfirmed_side}) {
+      if (event.kind == EventKind::task_opened && event.text == name_of(task))
+        session_->send(CloseTask{event.exam, task, "lecture simulée", 0, false, event.index});
+    }
+    // The simulated text fits any order.
+    if (event.kind == EventKind::report_outdated) {
+      fetch_exam(event.exam, [this](const auto& exam) {
+        session_->send(ConfirmReport{exam.id, exam.revision});
+      });
+    }
     // Otherwise a returned exam comes as an offer.
     if (event.kind == EventKind::report_returned && is_in_hand(event.state) && card_ &&
         card_->exam == event.exam)
@@ -125,23 +134,38 @@ class Reading final : public Robot {
     if (!sign_at_ || now < sign_at_) return;
     const ReaderState state = session_->reader_state().value_or(ReaderState{});
     if (!signs_late_ && (!state.card || state.is_submitted)) return;
+    if (card_->purpose != Purpose::supervision) return sign(std::nullopt, state.as_of);
+    sign_at_ = now + 5_s;  // in case the query is not answered
+    fetch_exam(card_->exam, [this, epoch = card_->epoch, seen = state.as_of](const auto& review) {
+      if (sign_at_ && card_->epoch == epoch) sign(review.countersign, seen);
+    });
+  }
+
+  /// @param draft On a review: the text to approve.
+  void sign(const std::optional<replies::CountersignDraft>& draft, LogIndex seen) {
     submitted_.erase(card_->exam);
     sign_at_ = {};
     if (is_last_one()) {  // nothing new in his hand
       mode_ = ReaderMode::away;
       session_->send(SetReader{mode_, accept_mode()});
     }
-    const Sign sign{card_->exam,
-                    card_->epoch,
-                    ReportId{client::draw_id()},
-                    "Indication : " + place_.exam(card_->exam) +
-                        ".\nRésultat : examen lu à distance pour la démonstration.\nConclusion : "
-                        "pas d'anomalie aiguë décelée. Relu par " +
-                        place_.name + ".",
-                    {},
-                    card_->revision,
-                    state.as_of};
-    session_->send(sign, [this, sign](const Answer& answer) { is_signed(sign, answer); });
+    Sign command{card_->exam,
+                 card_->epoch,
+                 ReportId{client::draw_id()},
+                 "Indication : " + place_.exam(card_->exam) +
+                     ".\nRésultat : examen lu à distance pour la démonstration.\nConclusion : "
+                     "pas d'anomalie aiguë décelée. Relu par " +
+                     place_.name + ".",
+                 {},
+                 card_->revision,
+                 seen};
+    if (draft) {
+      command.text = draft->text;
+      command.critical = draft->critical;
+      command.countersigns = draft->index;
+    }
+    command.side_check.confirmed = presentation::confirmation_token(card_->side, command.text);
+    session_->send(command, [this, command](const Answer& answer) { is_signed(command, answer); });
   }
 
   void is_signed(const Sign& sign, const Answer& answer) {
@@ -152,7 +176,10 @@ class Reading final : public Robot {
     if (ends_reading(answer)) {
       finished_ = sign.epoch;
     } else if (card_->epoch == sign.epoch) {
-      sign_at_ = client_->now() + (answer.reason.why == Why::request_changed ? 1_s : 60_s);
+      const Why why = answer.reason.why;
+      const bool has_changed = why == Why::request_changed || why == Why::reviewed_text_changed ||
+                               why == Why::cannot_countersign;
+      sign_at_ = client_->now() + (has_changed ? 1_s : 60_s);
     }
     is_recorded(answer) ? print_signed(sign, answer) : refused(sign, answer);
   }

@@ -180,7 +180,15 @@ void Console::show(const replies::ExamDetail& exam) {
   note_printed(exam);
   note_result(exam);
   note_answers(exam);
+  for (const replies::TaskRow& task : exam.tasks) {
+    if (task.newest_item) printed_items_[{exam.id, task.task}] = task.newest_item;
+  }
   if (exam.has(TaskKind::identity)) printed_revisions_[exam.id] = exam.revision;
+  printed_changes_.erase(exam.id);
+  if (exam.outdated_report || exam.has(TaskKind::ack_change) || exam.has(TaskKind::review_change) ||
+      std::ranges::any_of(exam.regions, &replies::RegionRow::misses_change))
+    printed_changes_[exam.id] = exam.revision;
+  if (!exam.messages.empty()) printed_messages_[exam.exam] = exam.messages.back().message;
   on_shown(exam);
 }
 
@@ -199,6 +207,7 @@ void Console::show_messages(const replies::ExamDetail& exam, Role role, const st
   for (const replies::MessageRow& message : exam.messages) {
     if (!message.unread || message.to != addressee_of(role)) continue;
     if (!shown_messages_.emplace(exam.exam, message.message).second) continue;
+    printed_messages_[exam.exam] = message.message;
     emit("message", json_with(message, "exam", exam.exam),
          fmt::format("{0}MESSAGE sur {1}, {2} (lu {1} ; message {1} {3} TEXTE)", bell, exam.exam,
                      message_line(message, Language::french), addressee_word(message.role)));

@@ -3,8 +3,11 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <array>
 #include <iostream>
+#include <utility>
 
+#include "messages/workflow/side_check.hpp"
 #include "nodes/link/curve.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/console/words.hpp"
@@ -306,8 +309,10 @@ void Console::refused(const Command& command, const Answer& answer) {
   if (typing_ && answer.reason.why == Why::report_withdrawn)
     typing_->entry().is_resumed_by(number, "rectifier " + number);
   // In a pipe, the next command would send this draft without showing it, perhaps as another kind.
-  constexpr Why not_to_resume[] = {Why::request_changed, Why::awaits_review, Why::report_withdrawn,
-                                   Why::reviewed_text_changed, Why::cannot_countersign};
+  constexpr Why not_to_resume[] = {Why::request_changed,        Why::awaits_review,
+                                   Why::report_withdrawn,       Why::reviewed_text_changed,
+                                   Why::cannot_countersign,     Why::side_unconfirmed,
+                                   Why::withdrawal_needs_senior};
   if (typing_ && std::ranges::count(not_to_resume, answer.reason.why) > 0 && !is_interactive())
     typing_->entry().taken(number, text_in(command));
   Worker::refused(command, answer);
@@ -382,25 +387,74 @@ void Console::remind_of_critical(const std::string& exam, Role role) const {
   });
 }
 
-void Console::show_identity_first(ExamId id, const std::function<void(bool)>& then) {
-  query_open_or_closed({0, QueryKind::exam, place_.exam(id), {}}, [this, id](const Json& reply) {
+void Console::show_first(ExamId id, const std::string& what,
+                         const std::function<void(bool)>& then) {
+  query_open_or_closed({0, QueryKind::exam, place_.exam(id), {}}, [=, this](const Json& reply) {
     const auto exam = replies::read<replies::ExamDetail>(reply);
     show(exam);
-    printed_revisions_[id] = exam.revision;
-    emit_usage(exam.exam + " : vérifiez l'identité ci-dessus, puis répétez la commande");
+    printed_revisions_[id] = printed_changes_[id] = asked_to_repeat_[id] = exam.revision;
+    emit_usage(exam.exam + " : vérifiez " + what + " ci-dessus, puis répétez la commande");
   });
   if (then) then(false);
+}
+
+void Console::confirm_report(client::Session& session, const ConfirmReport& command,
+                             const std::function<void(bool)>& then) {
+  if (command.revision == 0) return show_first(command.exam, "la demande et le compte rendu", then);
+  const auto fail = [this, then](const std::string& text) {
+    emit_usage(text);
+    if (then) then(false);
+  };
+  const auto send = [this, &session, command, then, fail](const replies::ExamDetail& exam) {
+    const auto names_other_side = [&](const auto& row) {
+      Request order;
+      order.side = exam.side;
+      order.sealed = exam.sealed;
+      return row.misses_change && presentation::is_side_unconfirmed(order, row.text, 0);
+    };
+    const bool was_asked = std::exchange(asked_to_repeat_[exam.id], exam.revision) == exam.revision;
+    if (was_asked || (std::ranges::none_of(exam.reports, names_other_side) &&
+                      std::ranges::none_of(exam.regions, names_other_side)))
+      return send_and_report(session, command, then);
+    fail(exam.exam + " : ATTENTION, ce texte ne cite que le côté opposé à la demande. " +
+         "S'il est juste, répétez la commande ; sinon, rectifiez-le");
+  };
+  query<replies::ExamDetail>(place_.exam(command.exam), send, fail);
+}
+
+std::function<void(bool)> Console::add_printed(Command& command, std::function<void(bool)> then) {
+  const ExamId exam = exam_of(command);
+  const auto message = printed_messages_.find(exam ? place_.exam(exam) : std::string());
+  if (auto* read = std::get_if<ReadMessages>(&command); read && message != printed_messages_.end())
+    read->through = message->second;
+  const auto printed = printed_changes_.find(exam);
+  if (printed == printed_changes_.end()) return then;
+  std::uint32_t* revision = nullptr;
+  if (auto* confirm = std::get_if<ConfirmReport>(&command)) revision = &confirm->revision;
+  if (auto* revise = std::get_if<ReviseProtocol>(&command)) revision = &revise->revision;
+  if (auto* close = std::get_if<CloseTask>(&command)) {
+    if (close->task == TaskKind::ack_change || close->task == TaskKind::review_change)
+      revision = &close->revision;
+  }
+  if (!revision) return then;
+  *revision = std::max(*revision, printed->second);
+  return [this, exam, then](bool is_done) {
+    if (is_done) printed_changes_.erase(exam);
+    if (then) then(is_done);
+  };
 }
 
 void Console::execute(client::Session& session, Result<Command> typed,
                       std::function<void(bool)> then) {
   if (const auto* call = command_as<RecordCall>(typed)) return record_call(session, *call, then);
+  if (typed) then = add_printed(*typed, std::move(then));
+  if (const auto* confirm = command_as<ConfirmReport>(typed))
+    return confirm_report(session, *confirm, then);
   // Closing this task would also cover an instruction that the user has not seen.
   const auto* closing = command_as<CloseTask>(typed);
   if (closing && closing->task == TaskKind::call_technologist && is_interactive())
     return record_call(session, {closing->exam, closing->reason}, then);
-  if (closing && closing->task == TaskKind::unread_answer)
-    std::get<CloseTask>(*typed).seen = printed_answers_[closing->exam];
+  if (closing) std::get<CloseTask>(*typed).seen = printed_items_[{closing->exam, closing->task}];
   // Forgotten only after a success: a retry without it would settle a mark that was never printed.
   const auto take_printed = [this, &then](ExamId exam) {
     then = [this, exam, next = then](bool is_done) {
@@ -410,7 +464,9 @@ void Console::execute(client::Session& session, Result<Command> typed,
     const auto printed = printed_results_.find(exam);
     return printed == printed_results_.end() ? LogIndex{} : printed->second;
   };
-  if (closing && closing->task == TaskKind::critical_result)
+  constexpr auto result_calls =
+      std::array{TaskKind::critical_result, TaskKind::call_hospital, TaskKind::phone_preliminary};
+  if (closing && std::ranges::contains(result_calls, closing->task))
     std::get<CloseTask>(*typed).seen = take_printed(closing->exam);
   if (const auto* ack = command_as<AckCritical>(typed))
     std::get<AckCritical>(*typed).seen = take_printed(ack->exam.id);
@@ -419,7 +475,7 @@ void Console::execute(client::Session& session, Result<Command> typed,
     if (printed != printed_revisions_.end()) {
       std::get<CloseTask>(*typed).revision = printed->second;
     } else if (is_interactive()) {
-      return show_identity_first(closing->exam, then);
+      return show_first(closing->exam, "l'identité", then);
     }
   }
   if (const auto* call = command_as<TellResult>(typed)) return tell_result(session, *call, then);

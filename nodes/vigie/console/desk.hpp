@@ -149,6 +149,8 @@ class Console : public Worker {
   void note_printed(const replies::ExamRow& exam, Role addressee = Role::none);
   /// Likewise a result to phone.
   void note_result(const replies::ExamRow& exam);
+  /// The exam's critical marks have been printed for the hospital, which acknowledges the newest.
+  void note_marks(const replies::ExamRow& exam);
   /// The colleagues' answers on this exam have been printed.
   void note_answers(const replies::ExamDetail& exam);
   /// Records that a person has displayed them with `voir`.
@@ -178,8 +180,14 @@ class Console : public Worker {
   /// Asks the waiting room, then the archive.
   void query_open_or_closed(Query query, OnReply<Json> then);
   void show(const replies::ExamDetail& exam);
-  /// Instead of confirming an identity that this console has not printed.
-  void show_identity_first(ExamId id, const std::function<void(bool)>& then);
+  /// Instead of confirming what this console has not printed. @param what "l'identité"
+  void show_first(ExamId id, const std::string& what, const std::function<void(bool)>& then);
+  /// Asks first about a text that contradicts the order's side.
+  void confirm_report(client::Session& session, const ConfirmReport& command,
+                      const std::function<void(bool)>& then);
+  /// Adds the revision or the message that was printed to a command that has none.
+  /// @return `then`, after forgetting what a successful command has used.
+  std::function<void(bool)> add_printed(Command& command, std::function<void(bool)> then);
   /// Asks this centre what it keeps of theirs, and tells.
   void look_at_kept();
   void tell_filed(const replies::KeptReport& report, const replies::ExamDetail& exam, Json row);
@@ -225,9 +233,12 @@ class Console : public Worker {
     bool has_grown = false;  ///< since the first of them were printed
   };
   std::map<ExamId, PrintedInstructions> printed_instructions_;
-  std::map<ExamId, LogIndex> printed_results_;         ///< for TellResult::seen
-  std::map<ExamId, LogIndex> printed_answers_;         ///< for CloseTask::seen
-  std::map<ExamId, std::uint32_t> printed_revisions_;  ///< by `voir`, for `identifier`
+  std::map<ExamId, LogIndex> printed_results_;                     ///< for TellResult::seen
+  std::map<std::pair<ExamId, TaskKind>, LogIndex> printed_items_;  ///< for CloseTask::seen
+  std::map<ExamId, std::uint32_t> printed_revisions_;              ///< by `voir`, for `identifier`
+  std::map<ExamId, std::uint32_t> printed_changes_;    ///< the revision of an unsettled change
+  std::map<ExamId, std::uint32_t> asked_to_repeat_;    ///< the revision that was then printed
+  std::map<std::string, MessageId> printed_messages_;  ///< the newest, for ReadMessages::through
   std::optional<DueWaits> waits_;
   BootTime ask_waits_at_, waits_rest_until_;
   bool is_asking_waits_ = false;

@@ -172,9 +172,14 @@ void Console::note_result(const replies::ExamRow& exam) {
   if (awaits_call) printed_results_.try_emplace(exam.id, exam.result_index);
 }
 
+void Console::note_marks(const replies::ExamRow& exam) {
+  if (exam.has(ExamFlag::critical)) printed_results_[exam.id] = exam.result_index;
+}
+
 void Console::note_answers(const replies::ExamDetail& exam) {
-  // To the room, 0 means every answer.
-  if (!exam.opinions.empty()) printed_answers_[exam.id] = std::max(exam.result_index, LogIndex{1});
+  // Below level 13, the room takes 0 for every answer.
+  if (!exam.opinions.empty())
+    printed_items_[{exam.id, TaskKind::unread_answer}] = std::max(exam.result_index, LogIndex{1});
 }
 
 void Console::tell_result(client::Session& session, TellResult call,

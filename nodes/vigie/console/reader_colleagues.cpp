@@ -63,11 +63,12 @@ void ReaderConsole::print_under_review(const replies::ExamDetail& review) {
   note_texts(review);
   const auto& draft = orders_[review.exam].countersign = review.countersign;
   if (!draft) return;
-  emit("countersign", json_with(*draft, "exam", review.exam),
-       fmt::format("{} : À RELIRE, {} de {}{} :\n{}\ncontresigner : vous le signez pour l'hôpital, "
-                   "tel quel ou modifié ; signer TEXTE : vous répondez seulement à son auteur",
-                   review.exam, report_said(name_of(draft->kind)), draft->author,
-                   critical_mark(draft->critical, ""), draft->text));
+  emit(
+      "countersign", json_with(*draft, "exam", review.exam),
+      fmt::format("{} : À RELIRE, {} de {}{} :\n{}\ncontresigner : vous le signez pour l'hôpital, "
+                  "tel quel ou modifié ; signer TEXTE : vous répondez à son auteur, SANS APPROUVER",
+                  review.exam, report_said(name_of(draft->kind)), draft->author,
+                  critical_mark(draft->critical, ""), draft->text));
 }
 
 void ReaderConsole::explain_missing_draft() {
@@ -109,8 +110,8 @@ void ReaderConsole::begin_countersign(const TypedLine& line, Mark mark) {
   errand.basis = draft.index.value;
   errand.ignores_draft = is_unchanged;
   if (!is_unchanged || is_interactive()) return write(errand, is_unchanged ? "" : typed.text);
-  watched.revision = watched.order.revision;
-  send_from_pipe(errand, draft.text, [](bool) {});
+  watched.revision = watched.known_revision;
+  send_from_pipe(errand, lost_before(errand), draft.text, [](bool) {});
 }
 
 std::string ReaderConsole::destination_note(const std::string& number) {

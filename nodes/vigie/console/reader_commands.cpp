@@ -11,7 +11,8 @@ namespace vigie::cli {
 
 CommandTable ReaderConsole::commands() {
   const auto report = [this](ReportKind kind, bool is_critical) -> LineHandler {
-    return [=, this](auto& line) { begin_report(line, kind, is_critical); };
+    const LineHandler begin = [=, this](auto& line) { begin_report(line, kind, is_critical); };
+    return [this, begin](auto& line) { begin_text(line, begin); };
   };
   const auto revise_critically = [this](const TypedLine& line) {
     const TypedLine ordinary(line.word.substr(0, line.word.find('-')) + ' ' + line.rest);
@@ -32,16 +33,26 @@ CommandTable ReaderConsole::commands() {
                   line.rest.empty() ? "rendu" : line.rest});
   };
   const auto suspend = [this](const TypedLine& line) {
-    if (check_exam(line))
-      send_and_report(*session_, Suspend{current_exam_->exam, current_exam_->epoch});
+    if (!check_exam(line)) return;
+    note_finished(current_exam_->exam);
+    send_and_report(*session_, Suspend{current_exam_->exam, current_exam_->epoch});
   };
   const auto want_images = [this](const TypedLine& line) {
     if (!check_reading(line, true)) return;
+    note_finished(current_exam_->exam);
     send_and_report(*session_, WantImages{current_exam_->exam, current_exam_->epoch, line.rest});
   };
   const auto countersign = [this](Mark mark) -> LineHandler {
-    return [=, this](auto& line) { begin_countersign(line, mark); };
+    const LineHandler begin = [=, this](auto& line) { begin_countersign(line, mark); };
+    return [this, begin](auto& line) { begin_text(line, begin); };
   };
+  const auto adopt_late = [this](const TypedLine& line) {
+    if (const auto exam = typed_exam_number(*place_.directory, line.rest)) note_finished(*exam);
+    settle_late(line.rest, true);
+  };
+  TableRow confirm_side_row =
+      step_command(ActionName::sign, [this](auto& line) { confirm_side(line); }, "side");
+  confirm_side_row.takes_text = false;
   const CommandTable own = {
       step_command(ActionName::accept_offer, [this](auto& line) { accept_offer(line); }),
       step_command(ActionName::decline_offer, [this](auto& line) { decline(line); }),
@@ -57,12 +68,12 @@ CommandTable ReaderConsole::commands() {
       step_command(ActionName::revise_report, correct_unmarked, "unmarked"),
       step_command(ActionName::ack_change, [this](auto& line) { type_seen(line.rest); }),
       step_command(ActionName::sign, report_late, "late"),
+      confirm_side_row,
       step_command(ActionName::release, release),
       {"rendre", "", release},
       step_command(ActionName::suspend, suspend),
       step_command(ActionName::want_images, want_images),
-      step_command(
-          ActionName::adopt_late, [this](auto& line) { settle_late(line.rest, true); }, "reader"),
+      step_command(ActionName::adopt_late, adopt_late, "reader"),
       step_command(
           ActionName::keep_late, [this](auto& line) { settle_late(line.rest, false); }, "reader"),
       {"taches", "ce que vous avez à faire", [this](auto&) { news_.list_tasks(); }},
@@ -78,6 +89,8 @@ CommandTable ReaderConsole::commands() {
 void ReaderConsole::send_action(Result<Command> command, bool is_critical) {
   if (command_as<ReviseReport>(command))
     mark_critical(std::get<ReviseReport>(*command), is_critical);
+  if (const auto* answer = command_as<AnswerCancel>(command); answer && answer->granted)
+    note_finished(answer->exam);
   const ExamId awaited = command_as<AskRead>(command) ? exam_of(*command) : ExamId{};
   const ExamId told = command_as<TellResult>(command) ? exam_of(*command) : ExamId{};
   execute(*session_, std::move(command), [this, awaited, told](bool done) {
@@ -200,8 +213,9 @@ void ReaderConsole::write_preliminary(const CurrentExam& begun_in, const std::st
     const CurrentExam now = still(hand);
     const ReportId report{client::draw_id()};
     const auto seen = orders_[place_.exam(now.exam)].revision;
-    send_and_report(*session_, Preliminary{now.exam, now.epoch, report, text, critical, seen},
-                    callback);
+    const SideCheck check = side_check_of(now.exam, text);
+    send_and_report(
+        *session_, Preliminary{now.exam, now.epoch, report, text, critical, seen, check}, callback);
   };
   const std::string what = "compte rendu préliminaire" + critical_mark(critical) + " de " + number;
   write({number, what, send, critical, "preliminaire"}, typed.text);
@@ -270,6 +284,7 @@ void ReaderConsole::decline(const TypedLine& line) {
 }
 
 void ReaderConsole::leave(const Command& command) {
+  note_finished(current_exam_->exam);
   send_and_report(*session_, command, [this, epoch = current_exam_->epoch](bool done) {
     if (done) finish(epoch);
   });

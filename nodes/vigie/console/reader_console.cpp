@@ -162,6 +162,10 @@ void ReaderConsole::handle_event(const Event& event) {
   if (event.kind == EventKind::critical_raised) show_critical(event.exam);
   if (event.kind == EventKind::report_returned) fetch_order(place_.exam(event.exam), [] {});
   if (event.kind == EventKind::task_opened) news_.query_tasks();
+  if (event.kind == EventKind::report_outdated) {
+    const std::string number = place_.exam(event.exam);
+    emit_usage(number + " : " + typed_next(event, Role::reader, number));
+  }
   if (event.kind == EventKind::procedure_changed && event.card)
     print_order(place_.exam(event.exam));
 }
@@ -258,6 +262,9 @@ void ReaderConsole::print_question() {
 void ReaderConsole::started() {
   print_reading_started(current_exam_->exam);
   const std::string number = place_.exam(current_exam_->exam);
+  note_reading(current_exam_->card);
+  Watched& watched = orders_[number];
+  watched.known_revision = watched.order.is_changed ? 0 : watched.order.revision;
   if (news_.awaits(number)) news_.query_readings(number);  // no event came while it was set aside
   if (current_exam_->card->purpose != Purpose::supervision) return;
   // The review covers the texts that are stored now, which may be more than at the offer.
@@ -311,7 +318,9 @@ void ReaderConsole::sign(const CurrentExam& signed_now, const std::string& text,
                      critical,
                      revision,
                      confirmed_answers(signed_now.exam),
-                     countersigns};
+                     countersigns,
+                     side_check_of(signed_now.exam, text)};
+  note_finished(signed_now.exam);
   if (!critical.empty()) begin_call(signed_now.exam);
   send(*session_, command, [this, command, callback](const Answer& answer) {
     const bool is_in = is_recorded(answer);
@@ -355,6 +364,7 @@ void ReaderConsole::finish(const Epoch& epoch) {
 void ReaderConsole::on_signed(const Sign& command, const Answer& answer) {
   const std::string exam = place_.exam(command.exam);
   news_.let_go(exam);
+  orders_[exam].known_revision = 0;
   refresh_notices_at_ = client_->now();
   last_signed_ = command;
   print_signed(command, answer);

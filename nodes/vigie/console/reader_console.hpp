@@ -80,6 +80,10 @@ class ReaderConsole : public Console {
     replies::ReportRow unsent;        ///< the reader's newest text that is held for a review
     bool is_withdrawn = false;
     std::uint32_t revision = 0;  ///< as printed before the text began, or acknowledged since
+    /// For a program's text: as it accepted the exam or typed `vu`. With 0, the room decides.
+    std::uint32_t known_revision = 0;
+    std::optional<Command> unconfirmed;  ///< a program's text that the room holds for its side
+    std::uint64_t confirmed = 0;         ///< the token of the text that `confirmer-cote` has sent
     std::string parent;
     Purpose purpose = Purpose::none;
     std::optional<replies::CountersignDraft> countersign;  ///< as last printed
@@ -183,11 +187,27 @@ class ReaderConsole : public Console {
   void write(Errand errand, const std::string& begun) override;
   /// @param word The console word that began the text.
   Review review(const std::string& number, const std::string& word, const std::string& text);
-  void send_from_pipe(const Errand& errand, const std::string& text,
+  /// @param lost From lost_before(), when the text was begun.
+  void send_from_pipe(const Errand& errand, const std::string& lost, const std::string& text,
                       const std::function<void(bool)>& callback);
   void complete_revision(ReviseReport& revision) override;
   void refused(const Command& command, const Answer& answer) override;
   void warn_program(const Errand& errand, const std::string& text);
+
+  // In reader_pipe.cpp.
+  /// Takes `--examen N` off a command that begins a text.
+  void begin_text(const TypedLine& line, const LineHandler& begin);
+  void refuse_line(const std::string& why);
+  void note_reading(const std::shared_ptr<const ExamCard>& card);
+  static bool is_same_request(const ExamCard& one, const ExamCard& other);
+  /// The reader has signed the exam or given it up, so no further text is expected for it.
+  void note_finished(ExamId exam);
+  /// Another exam, for which a program may have written this text; empty if there is none.
+  std::string lost_before(const Errand& errand) const;
+  void refuse_misdirected(const Errand& errand, const std::string& lost, const std::string& text);
+  SideCheck side_check_of(ExamId exam, const std::string& text);
+  void ask_about_side(const Command& held);
+  void confirm_side(const TypedLine& line);
 
   // In reader_colleagues.cpp.
   /// Each answered question of `exam`, once.
@@ -235,6 +255,8 @@ class ReaderConsole : public Console {
   BootTime ask_stored_at_;
   std::set<std::string> reported_changes_;  ///< exam and change
   std::optional<CurrentExam> current_exam_;
+  /// The last accepted exam, until it is finished; and an earlier one that never was.
+  std::shared_ptr<const ExamCard> unsigned_, lost_unsigned_;
   ReaderState shown_;              ///< has no session until the first state arrives
   std::optional<Epoch> finished_;  ///< signed or given up; the answer can precede the state
   ReaderMode announced_mode_ = ReaderMode::free;  ///< last typed or printed

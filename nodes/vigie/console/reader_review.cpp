@@ -6,6 +6,7 @@
 
 #include "messages/hl7/text/spelling.hpp"
 #include "messages/replies/exam.hpp"
+#include "messages/types/base/holds.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/protocol/event.hpp"
 #include "messages/workflow/exam_name.hpp"
@@ -225,7 +226,7 @@ void ReaderConsole::acknowledge_change(const std::string& number) {
   if (!watched.shown) return emit_usage(number + " : aucune modification à voir");
   const KnownOrder shown = *watched.shown;
   watched.seen = shown;
-  watched.revision = shown.revision;
+  watched.revision = watched.known_revision = shown.revision;
   const AckChange command{{*typed_exam_number(*place_.directory, number), {}, {}},
                           shown.modality,
                           shown.side,
@@ -272,6 +273,7 @@ void ReaderConsole::complete_revision(ReviseReport& revision) {
   const Watched& watched = orders_[place_.exam(revision.exam)];
   revision.revision = watched.revision;
   revision.seen = confirmed_answers(revision.exam);
+  revision.side_check = side_check_of(revision.exam, revision.text);
   if (!revision.critical.empty() || revision.drops_critical || !is_interactive()) return;
   // Below level 10 the room does not carry a report's critical mark over to its correction.
   if (revision.kind == ReportKind::correction) revision.critical = watched.file.critical;
@@ -282,6 +284,12 @@ void ReaderConsole::complete_revision(ReviseReport& revision) {
 
 void ReaderConsole::refused(const Command& command, const Answer& answer) {
   Console::refused(command, answer);
+  if (answer.reason.why == Why::side_unconfirmed) ask_about_side(command);
+  const bool is_waiting = answer.reason.why == Why::kept_preliminary || answer.code == Errc::kept;
+  if (current_exam_ && current_exam_->accepted && current_exam_->exam == exam_of(command) &&
+      !is_waiting &&
+      holds_any<Sign, Release, Suspend, WantImages, AnswerCancel, SettleLate>(command))
+    unsigned_ = current_exam_->card;
   if (answer.reason.why == Why::reviewed_text_changed ||
       answer.reason.why == Why::cannot_countersign)
     fetch_exam(exam_of(command), [this](const auto& exam) { print_under_review(exam); });
@@ -306,7 +314,7 @@ void ReaderConsole::warn_program(const Errand& errand, const std::string& text) 
   for (const auto& [code, what] : found.doubts) warn(code, what, Json::object());
   Watched& watched = orders_[number];
   if (watched.order.is_changed && !watched.seen) {
-    // A program need not acknowledge, but a text about the other side predates the change.
+    // Even if the exam was accepted after the change, a text about the other side predates it.
     for (const auto& [code, what] : found.doubts) {
       if (code == "opposite_side") watched.revision = 1;
     }
@@ -314,8 +322,14 @@ void ReaderConsole::warn_program(const Errand& errand, const std::string& text) 
   }
 }
 
-void ReaderConsole::send_from_pipe(const Errand& errand, const std::string& text,
+void ReaderConsole::send_from_pipe(const Errand& errand, const std::string& lost,
+                                   const std::string& text,
                                    const std::function<void(bool)>& callback) {
+  if (!lost.empty()) {
+    refuse_misdirected(errand, lost, text);
+    return callback(true);  // it must not become either exam's draft
+  }
+  orders_[errand.exam].unconfirmed.reset();
   const std::string number = errand.exam, refusal = review_of({}, {}, text).refusal;
   if (!refusal.empty()) {
     exit_code_ = Exit::refused;
@@ -338,13 +352,16 @@ void ReaderConsole::send_from_pipe(const Errand& errand, const std::string& text
 void ReaderConsole::write(Errand errand, const std::string& begun) {
   const std::string number = errand.exam, word = errand.word.substr(0, errand.word.find(' '));
   const bool revises = word == "completer" || word == "rectifier";
-  orders_[number].revision = orders_[number].order.revision;
   if (!is_interactive()) {
-    errand.send = [this, plain = errand](const std::string& text, const auto& callback) {
-      send_from_pipe(plain, text, callback);
+    // A program may have written its text before a change that the console has printed since.
+    orders_[number].revision = orders_[number].known_revision;
+    errand.send = [this, plain = errand, lost = lost_before(errand)](const std::string& text,
+                                                                     const auto& callback) {
+      send_from_pipe(plain, lost, text, callback);
     };
     return Console::write(std::move(errand), begun);
   }
+  orders_[number].revision = orders_[number].order.revision;
   if (revises) errand.what += critical_mark(errand.critical, "");
   errand.review = [this, number, word, drops = errand.drops_critical](const std::string& text) {
     Review out = review(number, word, text);

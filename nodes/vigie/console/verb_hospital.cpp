@@ -70,6 +70,7 @@ class Hospital : public Console {
 
   void on_shown(const replies::ExamDetail& exam) override {
     open_instructions(exam, Role::requester);
+    note_marks(exam);
     if (!exam.unopened || exam.reports.empty()) return;
     const auto newest = std::ranges::max_element(exam.reports, {}, &replies::ReportRow::version);
     session_->send(AckReport{{exam.id, {}}, newest->version});
@@ -102,6 +103,7 @@ class Hospital : public Console {
            bell_for(strength) + hospital_text(event, row));
       show_instructions(row, Role::requester);
       show_critical(row);
+      note_marks(row);
     };
     fetch_exam(event.exam, tell);
   }
@@ -130,6 +132,7 @@ class Hospital : public Console {
                        is_to_be_acked ? " (accuser " + row.exam + ')' : ""));
       show_instructions(row, Role::requester, true);
       if (is_to_be_acked && is_interactive()) show_critical(row.id);
+      note_marks(row);
       if (row.state == ExamState::needs_info) heard(question_event(row.id), Alert::notice);
     }
     if (!any && !is_before_cut) {

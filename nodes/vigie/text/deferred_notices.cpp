@@ -13,7 +13,8 @@ namespace {
 /// These can be for the author of a region or of a countersigned text, who is not the exam's
 /// reader.
 bool is_coauthors_task(const replies::TaskRow& task) {
-  return task.task == TaskKind::unread_answer || task.task == TaskKind::unsent_revision;
+  return task.task == TaskKind::unread_answer || task.task == TaskKind::unsent_revision ||
+         task.task == TaskKind::unconfirmed_side || task.task == TaskKind::ack_change;
 }
 
 }  // namespace

@@ -10,6 +10,7 @@
 #include "messages/support/timestamps.hpp"
 #include "messages/workflow/exam_name.hpp"
 #include "messages/workflow/order_view.hpp"
+#include "messages/workflow/report_review.hpp"
 #include "messages/workflow/report_view.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
@@ -244,6 +245,16 @@ class Page {
                : presentation::label(Group::report, standing, Language::english);
   }
 
+  /// For a user who may confirm this text for the changed order.
+  void warn_of_opposite_side(const std::string& text) {
+    const auto review = presentation::review_report({exam_.side, exam_.sealed}, text, false);
+    if (!review) return;
+    for (const auto& [code, question] : review->questions) {
+      if (code == presentation::opposite_side)
+        out_ << label("WARNING", "ATTENTION") << question.in(language()) << '\n';
+    }
+  }
+
   void write_reports() {
     for (const auto& r : exam_.under_review) {
       out_ << label("to review", "à relire") << kind_text(r) << ", " << r.author << '\n';
@@ -258,13 +269,27 @@ class Page {
         out_ << ", " << critical("critical: ", r.critical);
       }
       out_ << (is_withdrawn(exam_, r) ? say(" (withdrawn)", " (retiré)") : "") << '\n';
-      if (r.misses_change) write_warning("misses_change");
+      if (r.misses_change)
+        out_ << on_one_line(presentation::outdated_warning(r, language())) << '\n';
+      if (r.misses_change) warn_of_opposite_side(r.text);
+      if (r.images_read != 0)
+        out_ << presentation::unread_images_warning(r.images_read, language()) << '\n';
       write_changes(presentation::report_changes(exam_, r));
       write_quoted(r.text);
+      if (!r.dropped_passages.empty()) write_warning("dropped_passages");
+      write_changes(r.dropped_passages);
       if (!r.drafted_by) continue;
       out_ << "  " << say("countersigned; drafted by ", "contresigné ; rédigé par ")
            << *r.drafted_by << '\n';
       write_changes(presentation::draft_changes(r));
+    }
+    for (const auto& region : exam_.regions) {
+      if (!region.misses_change) continue;
+      out_ << say("LEFT OUT OF THE REPORT, by ", "ABSENT DU COMPTE RENDU, de ") << region.author
+           << '\n';
+      write_warning("misses_change");
+      warn_of_opposite_side(region.text);
+      write_quoted(region.text);
     }
     for (const auto& d : exam_.deliveries) {
       const bool is_preliminary =

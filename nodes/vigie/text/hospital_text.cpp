@@ -118,6 +118,9 @@ std::string hospital_text(const Event& event, const replies::ExamDetail& exam) {
     case EventKind::read_twice:
     case EventKind::procedure_changed:
       return text + cut_note(exam) + change_note(exam) + where_to_read(exam);
+    case EventKind::report_outdated:
+    case EventKind::report_confirmed:
+      return text + where_to_read(exam);
     case EventKind::critical_raised:
       return fmt::format("{0} (voir {1}, puis accuser {1})", text, exam.exam);
     case EventKind::child_read:

@@ -53,6 +53,7 @@ constexpr TypedWord typed_words[] = {
     {"wrong_chart", "dossier"},
     {"ai_result", "ia"},
     {"unread_answer", "avis-non-lu"},
+    {"unconfirmed_side", "cote"},
     // The waits that are not tasks.
     {"order", "annonce"},
     {"regulator", "regulation"},
@@ -153,6 +154,11 @@ std::string task_decided_by(std::string_view name, const std::string& exam) {
   return "annuler " + exam + " MOTIF ou maintenir " + exam + " MOTIF";
 }
 
+std::string outdated_report_commands(const std::string& exam, Role hearer) {
+  return hearer == Role::reader ? fmt::format("valider {0}, rectifier {0} ou retracter {0}", exam)
+                                : "valider " + exam;
+}
+
 std::string task_typed(std::string_view name, const std::string& exam, Role hearer) {
   const std::string decided = task_decided_by(name, exam);
   if (!decided.empty()) return decided;
@@ -168,6 +174,12 @@ std::string task_typed(std::string_view name, const std::string& exam, Role hear
         "non-envoye MOTIF",
         exam);
   }
+  if (name == "ack_change") {
+    return fmt::format("voir {0}, puis fait {0} relecture COMMENTAIRE ; s'il est suspendu : {1}",
+                       exam, outdated_report_commands(exam, hearer));
+  }
+  if (name == "unconfirmed_side")
+    return fmt::format("voir {0}, puis rectifier {0} ou fait {0} cote COMMENTAIRE", exam);
   if (name == "undelivered")
     return "fait " + exam + " remise COMMENTAIRE : un envoi refusé ne sera plus retenté";
   const bool needs_look = name == "settle_late" || name == "review_local" ||
@@ -289,6 +301,8 @@ std::string typed_next(const Event& event, Role hearer, const std::string& exam)
   if (event.kind == EventKind::exam_without_reader && permits(ActionName::direct, hearer)) {
     return "confier " + exam + " LECTEUR MOTIF";
   }
+  if (event.kind == EventKind::report_outdated && permits(ActionName::confirm_report, hearer))
+    return "voir " + exam + ", puis " + outdated_report_commands(exam, hearer);
   if (event.kind == EventKind::report_late && permits(ActionName::keep_late, hearer)) {
     const std::string see = "voir " + exam, aside = "ecarter " + exam;
     if (permits(ActionName::adopt_late, hearer, event.state))

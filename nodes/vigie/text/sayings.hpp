@@ -87,5 +87,7 @@ std::string why_not(const Answer& refusal);
 /// and was only asked.
 /// @param exam Empty: nothing is known of it.
 std::string directed(const replies::ExamDetail& exam, const std::string& reader);
+/// What `hearer` can type about a report that was written for another order.
+std::string outdated_report_commands(const std::string& exam, Role hearer);
 
 }  // namespace vigie::cli

@@ -254,11 +254,11 @@ class WorkingAlone(EndToEnd):
         self.assertEqual(console.hears("seen", TIMEOUT, exam=unimaged)["stored_changes"], ["copied", "side"])
 
     def check_change_after_the_report(self):
-        self.assertNotIn("sans connaître la modification", self.page.shown())
+        self.assertNotIn("NE PAS L’UTILISER", self.page.shown())
         self.nodes.own.send("WAITING", with_side("WAITING", "XO", "R"))
-        self.sees("sans connaître la modification")
+        self.sees("NE PAS L’UTILISER")
         self.page.run("document.querySelector('[data-region=superseded] .actions .button').click()")
-        self.sees("COMPTE RENDU À VÉRIFIER", "missed_change")
+        self.page.wait("its card", lambda: self.page.find("COMPTE RENDU SUSPENDU", ".outdated h2"), TIMEOUT)
 
     def read_the_copy_at_a_console(self, shared):
         console = self.nodes.desk("read", CONSOLE_READER)

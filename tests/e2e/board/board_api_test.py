@@ -616,9 +616,10 @@ class Routes(BusyRoom):
 
         self.assertIn("side left", self.ok(reader, f"GET exams/{exam}/details")["summary"])
         route = f"POST exams/{exam}/read-back"
-        self.assertEqual(self.ok(reader, route, {"text": "Hématome gauche."}),
-                         {"text": "Hématome gauche.", "altered": False, "warnings": [],
-                          "unfilled_fields": []})
+        read = self.ok(reader, route, {"text": "Hématome gauche."})
+        self.assertRegex(read.pop("confirmed"), r"^[1-9]\d*$")
+        self.assertEqual(read, {"text": "Hématome gauche.", "altered": False, "warnings": [],
+                                "unfilled_fields": []})
         read = self.ok(reader, route, {"text": "Hématome droit.\r\nCONCLUSION :"})
         self.assertEqual((read["altered"], read["warnings"]), (True, ["opposite_side", "empty_conclusion"]))
         self.refused(400, "bad_value", reader, route, {"text": 1})

@@ -140,9 +140,9 @@ class Installed(unittest.TestCase):
         self.assertEqual(process.returncode, 0 if "is DELIVERED" in rest else 130)
         self.assert_nothing_is_left(scratch)
 
-    def sign_with_the_readme_example(self, folder):
-        """Runs the README's commands on its own listing, with `folder` in the place that ops/run uses."""
-        section = self.pages[self.doc / "README.md"].partition("## Write a reading client")[2]
+    def sign_with_the_guides_example(self, folder):
+        """Runs the guide's commands on its own listing, with `folder` in the place that ops/run uses."""
+        section = next(page for path, page in self.pages.items() if path.name == "reading-clients.md")
         code, commands = (re.search(rf"(?s)```{kind}\n(.*?)```", section)[1] for kind in ("python", "sh"))
         home = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="vigie-installed-")))
         for part in (".local/state/vigie", "ops/packaging/example"):
@@ -154,10 +154,10 @@ class Installed(unittest.TestCase):
                            "-ec", commands], {}, home / "output")
         self.addCleanup(example.kill)
         example.exam = example.prints(r"Type `report ([\w-]+)`")[1]
-        example.signs("Signé par le README.")
+        example.signs("Signé par le guide.")
         example.process.terminate()
         wait_until("the report at its hospital", lambda: any(
-            b"par le README." in report.read_bytes() for report in folder.glob("reports/*.hl7")), 120)
+            b"par le guide." in report.read_bytes() for report in folder.glob("reports/*.hl7")), 120)
         self.assertEqual((folder / "reader.env").stat().st_mode & 0o777, 0o600)
 
     def kill_a_centre_while_typing(self, browser, start, folder, hospital):
@@ -225,7 +225,7 @@ class Installed(unittest.TestCase):
             wait_until("a protocol", lambda: hospital.ask("exams/" + exam)["protocol"], 120, every=0.5)
             detail = hospital.ask("exams/" + exam)
             self.assertEqual((detail["protocol"], detail["urgency"]), (protocol, "p0"))
-        self.sign_with_the_readme_example(folder)
+        self.sign_with_the_guides_example(folder)
         self.kill_a_centre_while_typing(browser, start, folder, hospital)
         process.send_signal(signal.SIGINT)
         self.assertEqual(process.wait(), 0)

@@ -167,7 +167,10 @@ def test_a_plain_review_returns_the_exam_and_is_quoted(ris: Ris, console: OpenCo
     assert "n'est qu'une RÉPONSE" in senior.shown
     resident.sees(f"{exam} VOUS REVIENT")
     enter(resident, "signer", "« Même avis. »")
-    enter(resident, "confirmer", "compte rendu signé")
+    enter(resident, "confirmer", "ENVOYÉ COMME PRÉLIMINAIRE")
+    assert versions(ris, exam) == []
+    enter(review(senior, ris, exam), "contresigner", "oui / non")
+    enter(senior, "oui", "compte rendu signé")
     signed = details(ris, exam)
     assert (versions(ris, exam), signed["reports"][-1]["critical"]) == ([BLEED], "CRITIQUE")
     assert "unread_answer" not in [one["task"] for one in signed["tasks"]]
@@ -242,12 +245,16 @@ def test_a_program_without_offers_keeps_its_exam_until_the_review(ris: Ris, prog
     resident.hears("offered", exam=following)
 
 
-@pytest.mark.parametrize("answer", ["signer Même avis.", "contresigner --tel-quel"])
-def test_a_supervised_automatic_reader_ends_its_exam(ris: Ris, program: OpenProgram, answer: str) -> None:
+@pytest.mark.parametrize("is_answered", [True, False])
+def test_a_supervised_automatic_reader_ends_its_exam(ris: Ris, program: OpenProgram,
+                                                     is_answered: bool) -> None:
     exam, resident = scanned(ris), program(RESIDENT, "--auto", "--count", "1", "--read-seconds", "0")
     resident.hears("refused", why="kept_preliminary")
     senior = program(SENIOR)
     senior.hears("countersign")
-    senior.type(answer)
+    if is_answered:
+        senior.type("signer Même avis.")
+        wait_until("another review", lambda: sum(row["op"] == "countersign" for row in senior.said) == 2)
+    senior.type("contresigner --tel-quel")
     resident.hears("signed", exam=exam, code="ok")
     assert (len(versions(ris, exam)), details(ris, exam)["tasks"]) == (1, [])

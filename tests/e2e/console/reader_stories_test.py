@@ -124,10 +124,15 @@ def test_a_resident_reads_on_and_is_shown_the_review(language, workstations, sca
     assert "critical_result" in staff.tasks(exam)
     resident.answers("sign " + NORMAL, "awaits_review")
     assert BLEED in take(resident)
-    assert BLEED in questions(resident, NORMAL)["colleague_answer"]
+    assert BLEED in questions(resident, BLEED)["colleague_answer"]
     resident.answers("critical HSD")
-    resident.answers("sign " + BLEED)
+    resident.answers("sign " + BLEED, "awaits_review")
+    for _ in range(2):
+        is_bleed = exam in take(senior)
+        senior.answers("critical HSD" if is_bleed else "critical")
+        senior.answers("countersign " + (BLEED if is_bleed else NORMAL))
     ris.wait_for(exam, BLEED)
+    assert versions(staff, exam) == [(NAMES[SENIOR], BLEED)]
     assert "unread_answer" not in staff.tasks(exam)
 
 

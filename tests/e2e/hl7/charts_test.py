@@ -63,12 +63,17 @@ class Charts(Filing):
         self.assertEqual(tuple(one.filing for one in documents), filings)
         return documents
 
-    def review(self) -> None:
+    def review(self, has_moved: bool = True) -> None:
         self.has_tasks(self.exam, "identity", "review_change", "ack_change")
         regulator = self.desk(self.nodes, "regulate")
         regulator.type(f"fait {self.exam} identite confirmée")
         regulator.type(f"fait {self.exam} modification confirmé")
         self.reader.type(f"vu {self.exam}")
+        if not has_moved:
+            return
+        self.reader.type(f"voir {self.exam}")
+        self.reader.hears("seen", TIMEOUT, outdated_report=True)
+        self.reader.type(f"valider {self.exam}")
 
     @pytest.mark.short
     def test_a_closed_exam_follows_a_merge_once_and_is_a_prior(self) -> None:
@@ -150,7 +155,7 @@ class Charts(Filing):
         self.report("1 s")
         self.closes()
         self.send(adt("A44", "P1", "P2", account=""))
-        self.review()
+        self.review(has_moved=False)
         self.closes()
         self.documents("P1 F")
 

@@ -63,7 +63,8 @@ def test_a_request_for_more_images_and_its_protocol_share_one_call(ris, staff):
     assert call_to_make(staff, exam) == "Temps veineux"
     staff.do(REGULATOR, "revise_protocol", exam, protocol="CEPH-BRUTALE v2", reason="complément")
     assert call_to_make(staff, exam) == "Temps veineux TDM crâne et angio-TDM TSA"
-    staff.do(NEURO_READER, "record_call", exam, to="manipulateur")
+    shown = staff.exam(exam)["to_hospital"][-1]["number"]
+    staff.do(NEURO_READER, "record_call", exam, to="manipulateur", through=shown)
     assert not staff.tasks(exam)
 
 

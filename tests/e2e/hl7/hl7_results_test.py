@@ -24,6 +24,8 @@ class Reports(Guard):
         self.assertEqual(shown, "Rein droit : kystes 4\n5 3/4 cm, œdème (en baisse). Conclusion :")
         for warning in ("opposite_side", "empty_conclusion"):
             reader.hears("warning", TIMEOUT, warning=warning)
+        reader.hears("refused", TIMEOUT, why="side_unconfirmed")
+        reader.type(f"confirmer-cote {exam}")
         (report,) = self.hospital.about("R1")
         self.assertEqual((text_of(report), value(report, "MSH", 18)), (shown, "8859/15"))
         self.assertEqual(value(report, "OBR", 46), "L^Gauche^HL70495")

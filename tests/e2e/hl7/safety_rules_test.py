@@ -121,6 +121,10 @@ class SafetyRules(EndToEnd):
         self.do(SENIOR, "sign", self.take(SENIOR, exam), text=text)
         return exam
 
+    def countersign(self, review, text):
+        draft = self.exam(self.take(SENIOR, review), SENIOR)["countersign"]
+        self.do(SENIOR, "sign", review, text=text, countersigns=draft["index"])
+
     def assert_delivered(self, exam, text, never=None):
         def messages():
             return b"".join(hl7.about(self.hospital, self.orders[exam]))
@@ -151,8 +155,7 @@ class SafetyRules(EndToEnd):
         self.refused("kept_preliminary", JUNIOR, "sign", exam, text=FIRST)
         self.do(REGULATOR, "set_urgency", exam, urgency="p0", reason="ischémie")
         self.assertEqual(self.exam(self.child(exam))["urgency"], "p0")
-        self.read(self.child(exam), REVIEW)
-        self.do(JUNIOR, "sign", exam, text=FIRST)
+        self.countersign(self.child(exam), FIRST)
         self.refused("awaits_review", JUNIOR, "revise_report", exam, kind="correction", text=SECOND)
         self.do(HEAD, "revise_report", exam, kind="withdrawal", text="Erreur de patient")
         replacement = self.child(exam)
@@ -290,12 +293,8 @@ class SafetyRules(EndToEnd):
         page.press("Signer et envoyer")
         page.reads_in("submitted", exam)
         reviewer.hears("under_review", TIMEOUT, text=FIRST)
-        reviewer.type("signer Accord.")
-        page.reads("relecture faite")
-        page.press("Relire et signer")
-        page.press("RÉPONSE de")
-        page.press("Signer et envoyer")
-        page.reads("signé et envoyé")
+        reviewer.type("contresigner --tel-quel")
+        self.assert_delivered(exam, FIRST)
         page.show(exam)
         page.press("Rectifier")
         page.write("correction", SECOND)
@@ -317,6 +316,9 @@ class SafetyRules(EndToEnd):
         page.press("Renvoyer ce texte")
         page.press("RÉPONSE de")
         page.press("Signer et envoyer")
+        page.reads_in("read-back", "NON ENVOYÉ")  # an answer approves nothing
+        reviewer.hears("under_review", TIMEOUT, exam=self.child(exam), text=SECOND)
+        reviewer.type("contresigner --tel-quel")
         self.assert_delivered(exam, SECOND)
         self.assertIn("critical", self.exam(exam)["flags"])
         self.assertNotIn("unsent_revision", self.tasks(exam))
@@ -324,8 +326,7 @@ class SafetyRules(EndToEnd):
     def test_a_supervised_reader_resends_at_the_console(self):
         exam = self.take(TYPIST, self.ready())
         self.refused("kept_preliminary", TYPIST, "sign", exam, text=FIRST)
-        self.read(self.child(exam), "Accord.")
-        self.do(TYPIST, "sign", exam, text=FIRST, seen=self.exam(exam)["result_index"])
+        self.countersign(self.child(exam), FIRST)
         screen = Screen(self.nodes, "read", person=Path(self.nodes.person(TYPIST)).stem)
         self.addCleanup(screen.end)
         screen.sees("session ouverte")
@@ -345,5 +346,7 @@ class SafetyRules(EndToEnd):
         at = screen.sees(REVIEW, screen.sees("c'est votre texte soumis à relecture", at))
         screen.sees("confirmer / non", at)
         screen.type("confirmer\r")
+        screen.sees("votre texte est conservé, NON ENVOYÉ", at)  # an answer approves nothing
+        self.countersign(self.child(exam), SECOND)
         self.assert_delivered(exam, SECOND)
         self.assertNotIn("unread_answer", self.tasks(exam))

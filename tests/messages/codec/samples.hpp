@@ -192,8 +192,8 @@ inline std::vector<Command> commands() {
       AcceptOffer{exam, epoch()},
       DeclineOffer{exam, epoch(), DeclineReason::conflict},
       Release{exam, epoch(), "appel"},
-      Preliminary{exam, epoch(), {91}, "pas d'h\xe9morragie"},
-      Sign{exam, epoch(), {92}, "Compte rendu", "HSA"},
+      Preliminary{exam, epoch(), {91}, "pas d'h\xe9morragie", {}, 0, {5, true, false}},
+      Sign{exam, epoch(), {92}, "Compte rendu", "HSA", 0, {}, {}, {6, false, true}},
       SettleLate{exam, {93}, true},
       DeliveryResult{exam, {2}, 3, DeliveryOutcome::failed, "AE 204"},
       ExpireSession{{0xabcdef}, {3}},
@@ -233,7 +233,8 @@ inline std::vector<Command> commands() {
       Pin{exam, true, "bloc prêt"},
       AnswerCancel{exam, true, "doublon"},
       TellResult{exam, "urgentiste", "hémorragie"},
-      ReviseReport{exam, {94}, ReportKind::correction, "côté droit \xe9"},
+      ReviseReport{
+          exam, {94}, ReportKind::correction, "côté droit \xe9", {}, false, 0, {}, {7, true, true}},
       AckCritical{exam_ref(), LogIndex{41}},
       CloseTask{exam, TaskKind::critical_result, "appelé"},
       LinkOrder{exam, order_key()},
@@ -247,7 +248,7 @@ inline std::vector<Command> commands() {
       SetShift{directory().roster[0], {{32}, {1}, {1000}, {2000}}, "échange"},
       Bypass{exam, "choc hémorragique"},
       Reopen{exam, "avis du confrère", std::string("\xff\x00", 2)},
-      FileReport{{31}, {5000}, Sign{exam, {0, 7}, {99}, "Conclusion : normal.", "AVC"}},
+      FileReport{{31}, {5000}, Sign{exam, {0, 7}, {99}, "Conclusion : normal.", "AVC"}, 0, 300},
       ReaderContact{{71}, {2}, true},
       RotateKey{{41}, {7, 0, 9}, {1'767'225'600'000}},
       AckChange{exam_ref(), Modality::mr, Side::right, "IRM^Genou^L"},
@@ -304,6 +305,7 @@ inline std::vector<Command> commands() {
       AckInstructions{exam_ref(), 3, true},
       RecordCall{exam, "manipulateur", 3},
       DeferWait{exam, "scan", 20, "scanner occupé"},
+      ConfirmReport{exam, 3},
   };
 }
 

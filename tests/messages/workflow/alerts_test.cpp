@@ -33,6 +33,17 @@ TEST(Alerts, TheDutyHeadSeesEveryHoldButAnAnnouncement) {
   EXPECT_EQ(alert_of(held, Role::duty_head), Alert::none);
 }
 
+TEST(Alerts, ASuspendedReportRingsForItsReaderAndSoundsAtTheHospital) {
+  Event outdated = event_about_exam(EventKind::report_outdated);
+  EXPECT_EQ(alert_of(outdated, Role::reader), Alert::ring);
+  EXPECT_EQ(alert_of(outdated, Role::requester), Alert::chime);
+  EXPECT_EQ(alert_of(outdated, Role::regulator), Alert::notice);
+  EXPECT_EQ(alert_of(outdated, Role::duty_head), Alert::notice);
+  outdated.urgency = Urgency::p0;
+  EXPECT_EQ(alert_of(outdated, Role::reader), Alert::alarm);
+  EXPECT_EQ(alert_of(event_about_exam(EventKind::report_confirmed), Role::requester), Alert::chime);
+}
+
 TEST(Alerts, EachCriticalMarkSoundsOnceForTheRegulator) {
   EventAlerts alerts(Role::regulator, user);
   Event mark = event_about_exam(EventKind::critical_raised);

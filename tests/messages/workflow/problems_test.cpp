@@ -62,8 +62,10 @@ TEST_F(ProblemListTest, AnUndeliveredProtocolIsNoStuckReport) {
   row.version = {};
   row.kind = replies::MessageKind::protocol;
   EXPECT_EQ(listed(), "");
-  row.kind = replies::MessageKind::chart_withdrawal;
-  EXPECT_EQ(listed(), "report_undelivered gap federation;");
+  for (const auto kind : {replies::MessageKind::chart_withdrawal, replies::MessageKind::recall}) {
+    row.kind = kind;
+    EXPECT_EQ(listed(), "report_undelivered gap federation;");
+  }
 }
 
 TEST_F(ProblemListTest, ACentreThatSeveralRefuseIsListedOnce) {

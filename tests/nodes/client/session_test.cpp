@@ -365,6 +365,56 @@ TEST_F(SessionRules, AReportThatMustBeSignedAgainIsToldEvenWhereACentreKeepsIt) 
   EXPECT_EQ(told, Errc::wrong_state);
 }
 
+/// The room holds the first attempt of a report for its side.
+class HeldForItsSide : public SessionRules {
+ protected:
+  void sign() {
+    session_->send(Sign{{1}, {}, {2}, "droit"},
+                   [this](const Answer& a) { told_.push_back(a.code); });
+  }
+  void hold() {
+    Answer held = refuse(error_of(Errc::wrong_state, Why::side_unconfirmed));
+    held.request = all<ClientRequest>().back().request;
+    held.index = {9};
+    session_->on_answer({session_->id(), session_->incarnation(), held});
+  }
+  bool is_queued() const {
+    return std::get<Sign>(all<ClientRequest>().back().command).side_check.is_queued;
+  }
+  std::vector<Errc> told_;
+};
+
+TEST_F(HeldForItsSide, ALiveTextIsRefused) {
+  live();
+  sign();
+  hold();
+  EXPECT_EQ(told_, std::vector{Errc::wrong_state});
+  EXPECT_FALSE(is_queued());
+}
+
+TEST_F(HeldForItsSide, AStoredTextIsSentAgainAsANewQueuedRequest) {
+  live();
+  sign();
+  answer(1, Errc::kept, 0);
+  hold();
+  EXPECT_TRUE(told_.empty());
+  EXPECT_EQ(numbers(), (std::vector<std::uint64_t>{1, 2}));
+  EXPECT_TRUE(is_queued());
+  answer(2);
+  EXPECT_EQ(told_, std::vector{Errc::ok});
+}
+
+TEST_F(HeldForItsSide, ATextThatWasSignedWithoutAConnectionIsSentAgainOnce) {
+  live().on_disconnected();
+  sign();
+  session_->on_connected();
+  attach(2);
+  hold();
+  EXPECT_TRUE(told_.empty() && is_queued());
+  hold();
+  EXPECT_EQ(told_, std::vector{Errc::wrong_state});
+}
+
 TEST_F(SessionRules, AReportDoesNotWaitForAnAttachThatNobodyCanDecide) {
   Session& session = live();
   session.on_disconnected();

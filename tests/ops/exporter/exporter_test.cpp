@@ -51,7 +51,7 @@ TEST(Exporter, AScrapeShowsEverySeriesAtZeroFromTheStart) {
     EXPECT_TRUE(has_line(got->body, line)) << line;
   }
   EXPECT_TRUE(has_line(got->body, "vigie_build_info{site=\"lyon\",commit=\"" + telemetry::commit() +
-                                      "\",level_max=\"12\",version=\"0.1.0\"} 1"));
+                                      "\",level_max=\"13\",version=\"0.1.0\"} 1"));
   EXPECT_NE(got->body.find("process_resident_memory_bytes{site=\"lyon\"} "), std::string::npos);
 }
 

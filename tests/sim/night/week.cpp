@@ -123,7 +123,8 @@ class Journey {
     room_.send(sender, std::move(command));
     if (!is_on_board()) return;
     after(assumed::opening, [this, addressee] {
-      room_.send(at_hospital(addressee), AckInstructions{{id_, {}}});
+      const std::uint32_t shown = before_first_instruction + exam().instructions_issued;
+      room_.send(at_hospital(addressee), AckInstructions{{id_, {}}, shown});
       if (!exam().messages.empty()) room_.send(at_hospital(addressee), ReadMessages{id_});
     });
   }

@@ -25,6 +25,10 @@ int main(int count, char** words) {
       "instead of random faults, a directed run (by default with each of its profiles): " +
           vigie::sim::directed_names());
   app.add_option("--hours", hours, "simulated hours of faults")->capture_default_str();
+  app.add_option("--level", c.options.level.value,
+                 "keep the rooms at this level; I32 must then find a violation at 12")
+      ->check(CLI::Range(vigie::sim::previous_level.value, vigie::level_max.value))
+      ->capture_default_str();
   app.add_option("--trace", c.options.trace, "write the main events of the run to this file");
   app.add_option("--without", without, "numbers of faults to leave out, such as 3,5-7");
   app.add_flag("--minimize", c.minimize, "after a violation, search for a shorter list of faults");

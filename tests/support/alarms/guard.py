@@ -134,7 +134,8 @@ class Guard:
         self.reader.do("accept_offer", exam=exam, epoch=self.reader.wait_for("ReadOffered", exam)["epoch"])
 
     def sign(self, screen: Json, text: str) -> None:
-        self.reader.do("sign", exam=screen["exam"], epoch=screen["epoch"], text=text)
+        self.reader.do("sign", exam=screen["exam"], epoch=screen["epoch"], text=text,
+                       revision=screen["revision"])
 
 
 def actions(screen: Json) -> set[str]:

@@ -86,7 +86,8 @@ class PlantedExam:
         yield "PROTOCOLLED"
         if self.state == "HELD":
             regulator.do("hold", exam=exam, reason="Patiente agitée")
-            regulator.do("record_call", exam=exam, to="manipulateur")
+            through = regulator.screen(exam)["to_hospital"][-1]["number"]
+            regulator.do("record_call", exam=exam, to="manipulateur", through=through)
             yield self.state
         self.technologist.do("acquisition_started", exam=exam)
         yield "ACQUIRING"
@@ -136,7 +137,7 @@ class PlantedExam:
         if self.danger.hazard:
             self.expect(self.shows_truth(held), "not red")
         if held["state"] in WITH_READER:
-            self.guard.sign(held, self.story.report)
+            self.guard.sign(held, "Examen sans anomalie.")  # the story's report may name the former side
         elif held["state"] == "IN_REGULATION":
             regulator.do("release_claim", exam=self.exam)
 

@@ -135,7 +135,8 @@ class MarkedExam:
     def acknowledge(self, role):
         record = self.record()
         if "unacked_change" in record["flags"]:
-            self.do(role, "ack_change", **{key: record[key] for key in ("modality", "side", "procedure")})
+            shown = {key: record[key] for key in ("modality", "side", "procedure", "revision")}
+            self.do(role, "ack_change", **shown)
 
     def play(self):
         self.mark("order", self.groups[0])
@@ -144,9 +145,11 @@ class MarkedExam:
         self.regulate()
         self.acquire()
         self.read()
-        for task in self.record()["tasks"]:
+        record = self.record()
+        for task in record["tasks"]:
             if task["owner"] in ("regulator", "assistant"):
-                self.do("regulator", "close_task", task=task["task"], reason="vu")
+                self.do("regulator", "close_task", task=task["task"], reason="vu",
+                        revision=record["revision"])
 
     def regulate(self):
         self.reach("REQUESTED")
@@ -160,7 +163,7 @@ class MarkedExam:
         self.reach("IN_REGULATION")
         self.check_markers("regulator")
         self.do("regulator", "accept", relevance="yes", protocol="MEMBRE-TDM v1", urgency="p2", modality="CT",
-                region="limb")
+                region="limb", revision=self.record()["revision"])
 
     def acquire(self):
         self.reach("PROTOCOLLED")

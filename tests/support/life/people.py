@@ -273,7 +273,8 @@ class Reader(Person):
         else:
             report = {"text": story.report, "critical": critical_code(story)}
         read_back = self.browser.ask(f"exams/{self.exam}/read-back", {"text": report["text"]})
-        if self.act(screen, "sign", **report, seen=read_back.get("seen", 0)) and screen["purpose"]:
+        confirmation = {"confirmed": read_back["confirmed"], "seen": read_back.get("seen", 0)}
+        if self.act(screen, "sign", **report, **confirmation) and screen["purpose"]:
             self.floor.actions[screen["purpose"]] += 1
         self.exam = ""
         self.look()

@@ -190,9 +190,12 @@ class Exam:
         if self.is_held and self.protocol_delay() == math.inf:
             self.protocols = dict.fromkeys(self.protocols, time.monotonic())
         self.is_held = False
-        guard.regulator.do("close_task", exam=self.exam, task="review_change", reason="identité vérifiée")
+        shown = {key: row[key] for key in ("exam", "revision")}
+        guard.regulator.do("close_task", **shown, task="review_change", reason="identité vérifiée")
         holder = guard.reader if "report" in self.chart else guard.technologists[self.story.hospital.name]
-        holder.do("ack_change", **{key: row[key] for key in ("exam", "modality", "side", "procedure")})
+        holder.do("ack_change", **shown, **{key: row[key] for key in ("modality", "side", "procedure")})
+        if "report" in self.chart:
+            guard.regulator.do("confirm_report", **shown)
 
     # The results.
 

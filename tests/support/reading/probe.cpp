@@ -48,7 +48,8 @@ class Probe {
     if (subcommand == "accept") return show(exam.accept());
     if (subcommand == "decline") return show(exam.decline(DeclineReason::skill));
     if (subcommand == "release") return show(exam.release(text));
-    if (subcommand == "preliminary") return show(exam.send_preliminary(text));
+    if (subcommand == "preliminary")
+      return show(exam.send_preliminary(text, {}, {options_.confirmed}));
     if (subcommand == "sign") return show(exam.sign(text, critical_, options_));
     if (subcommand == "countersign")
       return show(exam.countersign(draft_.value_or(client::Draft{}), text, critical_, options_));

@@ -260,11 +260,12 @@ class User:
         example.shows(order)
         return example, order
 
-    def reads_and_leaves(self, order: str, text: str) -> None:
+    def reads_and_leaves(self, order: str, text: str, step: str = "sign") -> None:
         probe = self.launch(is_probe=True)
         expect.assertRegex(probe.call("next"), f"^offer ({order}|$)")  # a review has no order number
         probe.answers("accept")
-        probe.answers("sign " + text)
+        probe.call("details")
+        probe.answers(f"{step} {text}")
         probe.answers("close", "stopping")
         self.becomes(mode="off")
 

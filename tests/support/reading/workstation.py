@@ -110,7 +110,7 @@ def exam_is_taken_away(user: User, colleague: User) -> None:
     user.goes_on(example, order, TEXT, late=(LEFT,))
 
 
-def supervised_reader_signs_after_the_review(resident: User, colleague: User) -> None:
+def supervised_reader_needs_a_countersignature(resident: User, colleague: User) -> None:
     example = resident.start()
     for _ in range(2):
         order = resident.order()
@@ -121,7 +121,9 @@ def supervised_reader_signs_after_the_review(resident: User, colleague: User) ->
         expect.assertNotIn("Type `", example.log.read_text("utf-8").rpartition("preliminary")[2])
         colleague.reads_and_leaves(order, "Accord.")
         example.shows(order)
-        example.signs(TEXT)
+        example.submits(TEXT)
+        example.prints("stored as preliminary")
+        colleague.reads_and_leaves(order, TEXT, "countersign")
         resident.has_one_report(order, TEXT)
 
 

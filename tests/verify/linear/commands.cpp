@@ -57,7 +57,7 @@ std::vector<Role> roles_for(const Command& command) {
       name == "reopen") {
     return {R::duty_head};
   }
-  if (name == "answer_cancel" || name == "tell_result") {
+  if (name == "answer_cancel" || name == "tell_result" || name == "confirm_report") {
     return {R::regulator, R::reader, R::duty_head};
   }
   if (name == "revise_report") return {R::reader, R::duty_head};
@@ -492,6 +492,11 @@ void Commands::operator()(const SetLevel& c) {
   const Level before = std::exchange(m.level_, std::max(m.level_, c.level));
   if (before < Level{11}) {
     for (const auto& [id, exam] : m.exams_) m.doubt_child_urgencies(exam);
+  }
+  if (before < Level{13} && c.level >= Level{13}) {  // T74: the rise recalls outdated reports
+    for (auto& [id, exam] : m.exams_) {
+      if (exam.stopped_maybe && (!exam.authors.empty() || exam.is_split)) m.blur(id, exam);
+    }
   }
   const bool is_crowded =
       m.directory_.roster.size() + limits::published_shifts_count > limits::roster_count;

@@ -101,6 +101,7 @@ struct Commands {
   void operator()(const AckInstructions&) { out.predicted = false; }
   void operator()(const RecordCall&) { out.predicted = false; }
   void operator()(const DeferWait&) { out.predicted = false; }
+  void operator()(const ConfirmReport& c) { stop_following(c.exam); }
   void operator()(const AmendClosed& c) { stop_following(c.exam); }
   void operator()(const NoteRefusedOrder&) { out.predicted = false; }
   void operator()(const ClearRefusedOrders&) { out.predicted = false; }
@@ -185,8 +186,11 @@ struct Commands {
   void paragraph(std::string_view text);
   /// T45: refused if the exam was stopped since it had that revision.
   void shown(const Exam& exam, std::uint32_t revision);
-  /// T48: the text was held, or may have been, because the request has changed since that revision.
-  bool is_outdated(Exam& exam, std::uint32_t revision);
+  /// The text was held, or may have been, because the request has changed since its author saw it
+  /// (T48, T73), or because it contradicts the side (T77).
+  bool is_held(Exam& exam, std::uint32_t revision, const SideCheck& side);
+  /// T75: a signed report is sent again when images arrive, and when a person has dealt with them.
+  void resend_for_images(ExamId id, Exam& exam);
   /// T47: from level 11 on a person is refused where a hospital's system gets a task.
   bool is_checked_person() const {
     return m.level_ >= Level{11} && role() != Role::gateway && role() != Role::node;

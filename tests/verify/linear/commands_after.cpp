@@ -214,7 +214,7 @@ void Commands::operator()(const ReviseReport& c) {
     may(true, {E::not_holder});
   }
   may(true, {E::limit_reached});
-  if (c.kind != ReportKind::withdrawal && is_outdated(*exam, c.revision)) return;
+  if (c.kind != ReportKind::withdrawal && is_held(*exam, c.revision, c.side_check)) return;
   const bool may_be_gone = (exam->may & ended) != 0;  // then it changed nothing, or all
   if (!seen && out.must.empty() && may_be_gone) return m.blur(c.exam, *exam);
   if (seen ? seen->code == E::ok : out.must.empty()) revised(c.exam, *exam, c);
@@ -243,6 +243,10 @@ void Commands::operator()(const CloseTask& c) {
     exam->has_late_text = false;  // it may have been referred to the regulators
     if (exam->patient_changed) resend(c.exam, *exam, false);
   }
+  constexpr std::array with_items = {TaskKind::images_after_report, TaskKind::ai_result,
+                                     TaskKind::settle_late, TaskKind::unsent_revision};
+  may(m.level_ >= Level{13} && std::ranges::contains(with_items, c.task), {E::stale});  // T76
+  if (c.task == TaskKind::images_after_report) resend_for_images(c.exam, *exam);
   may((exam->may & ended) != 0, {E::unknown_exam});
   must(c.task != TaskKind::critical_result || exam->critical || exam->critical_maybe,
        {E::wrong_state});

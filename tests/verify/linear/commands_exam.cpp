@@ -165,6 +165,7 @@ void Commands::operator()(const ImagesProgress& c) {
   if (!exam->first_image) exam->first_image = m.at_;
   if (!exam->imaged) exam->imaged = m.at_;
   exam->images = std::max(exam->images, c.received);
+  resend_for_images(id_, *exam);
   if (c.expected > 0) exam->expected = c.expected;
   // Whoever counts them all has them all (T10).
   const bool all = exam->expected > 0 && exam->images >= exam->expected;
@@ -219,6 +220,7 @@ void Commands::operator()(const AcquisitionComplete& c) {
   if (!exam->first_image) exam->first_image = m.at_;
   if (!exam->imaged) exam->imaged = m.at_;
   exam->images = std::max(exam->images, c.images);
+  resend_for_images(id_, *exam);
   file_under(id_, *exam, c.accessions, false);
   m.add_numbers(id_, *exam, c.accessions);
   m.add_numbers(id_, *exam, c.studies);
@@ -287,12 +289,20 @@ void Commands::operator()(const Release& c) {
 }
 
 /// The model does not know which changes bear on a report, nor what becomes of a held text.
-bool Commands::is_outdated(Exam& exam, std::uint32_t revision) {
-  if (m.level_ < Level{11} || revision == 0 || (revision == 1 && !exam.stopped_maybe)) return false;
-  if (!out.must.empty() || (seen && seen->code != E::stale)) return false;
+bool Commands::is_held(Exam& exam, std::uint32_t revision, const SideCheck& side) {
+  if (!out.must.empty()) return false;
+  const bool is_compared = m.level_ >= (revision == 0 ? Level{13} : Level{11});
+  const bool may_be_outdated = is_compared && (revision > 1 || exam.stopped_maybe);
+  const bool is_unconfirmed = m.level_ >= Level{13} && side.is_open && !side.is_queued;
+  must(!is_unconfirmed, {E::wrong_state, E::stale}, "wrong_answer", "its side is not confirmed");
+  if (!is_unconfirmed && (!may_be_outdated || (seen && seen->code != E::stale))) return false;
   may(true, {E::stale});
   m.blur(id_, exam);
   return true;
+}
+
+void Commands::resend_for_images(ExamId id, Exam& exam) {
+  if (m.level_ >= Level{13}) resend(id, exam, false);
 }
 
 bool Commands::is_refused_as_copy(const Exam& exam) {
@@ -308,7 +318,7 @@ void Commands::operator()(const Preliminary& c) {
   mine(*exam, c.epoch, held);
   may(exam->reports.contains(c.report), {E::already_final, E::wrong_state});
   may(true, {E::limit_reached});
-  if (is_outdated(*exam, c.revision)) return;
+  if (is_held(*exam, c.revision, c.side_check)) return;
   exam->authors[c.report] = who();
   exam->critical_maybe |= !c.critical.empty();
   if (done()) set(c.exam, *exam, bit(S::preliminary));
@@ -383,7 +393,7 @@ void Commands::operator()(const Sign& c) {
                       (exam->may & his_to_read) == 0;
     may(!last || offered, {E::stale, E::not_holder, E::wrong_state});
   }
-  if (is_outdated(*exam, c.revision)) return;
+  if (is_held(*exam, c.revision, c.side_check)) return;
   // T16: what must be read first is read first. The text is kept meanwhile.
   must(!awaits_others(*exam, true), {E::wrong_state, E::stale}, "wrong_answer",
        "a mandatory reading is open");

@@ -14,6 +14,13 @@ using E = Errc;
 
 constexpr States unread = bits(S::cancelled, S::refused);
 
+bool may_outdate_texts(const Assessment& change) {
+  constexpr Concerns basis = Concerns::of(Concern::side, Concern::procedure, Concern::modality,
+                                          Concern::region, Concern::patient);
+  return change.impact == Impact::unassessed ||
+         (change.impact == Impact::stop && !(change.concerns & basis).empty());
+}
+
 }  // namespace
 
 /// T1: one order is one exam at whatever door, until it ended unread. Then its own message that
@@ -250,7 +257,8 @@ void Commands::file_under(ExamId id, Exam& exam, const std::vector<std::string>&
 }
 
 void Commands::shown(const Exam& exam, std::uint32_t revision) {
-  if (revision == 0 || m.level_ < Level{10}) return;
+  if (revision == 0) return may(m.level_ >= Level{13} && exam.stopped_maybe, {E::stale});  // T76
+  if (m.level_ < Level{10}) return;
   must(revision > exam.hazards, {E::stale}, "wrong_answer", "a hazard arrived since it was shown");
   may(revision != 1 || exam.stopped_maybe, {E::stale});
 }
@@ -293,6 +301,9 @@ void Commands::operator()(const Amend& c) {
   // T52: its delivery then also waits for withdrawals, which the model does not follow.
   const bool is_move = c.identity && c.assessment.concerns.contains(Concern::patient);
   if (is_move && m.level_ >= Level{11}) m.blur(id_, *exam);
+  // T74: so it does for a recall and a confirmation.
+  const bool has_text = !exam->authors.empty() || exam->is_split;
+  if (m.level_ >= Level{13} && has_text && may_outdate_texts(c.assessment)) m.blur(id_, *exam);
   amend(id_, *exam, c.request);
   exam->vital_maybe |= c.assessment.vital_cue == VitalCue::procedure;
   exam->patient_changed |=

@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/core/room/replay/level_12.hpp"
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/filing.hpp"
 #include "actors/core/room/rules/imaging.hpp"
@@ -37,7 +39,7 @@ bool is_new_order(const Context& ctx, const OrderRecord& known, const OrderRecor
 /// One number, two patients. A report can be kept as late if a change of identity explains that.
 /// A waiting order gets its own exam in any case, so that no patient is lost.
 bool is_other_patients(const State& state, const Exam& shared, const Exam& local) {
-  if (!are_two_patients(state, shared.request, local.request)) return false;
+  if (is_same_patients_order(state, local, shared)) return false;
   return !is_final(local.state) || (!was_amended(shared) && !was_amended(local));
 }
 
@@ -177,7 +179,7 @@ ExamId create_imported(Context& ctx, const Arrival& arrival, const OrderRecord& 
 
 /// How much it matters that the shared exam's order differs from that of its local copy.
 Assessment assess_shared_order(const State& state, const Exam& exam, const Exam& local) {
-  if (!is_other_exam(state, exam, local) && exam.stops.count <= local.stops.count)
+  if (!differs_from_local(state, exam, local) && exam.stops.count <= local.stops.count)
     return {was_amended(exam) ? Impact::inform : Impact::quiet};
   Assessment stop{Impact::stop, exam.stops.all};
   if (are_two_patients(state, exam.request, local.request)) stop.concerns.add(Concern::patient);
@@ -193,7 +195,9 @@ void follow_shared_order(Context& ctx, Exam& child, const Exam& local_parent) {
   if (order_version(parent.request) == order_version(local_parent.request)) return;
   if (is_open(child))
     return update_child(ctx, child, parent, assess_shared_order(ctx.state, parent, local_parent));
-  if (!answer_of(child) || !is_other_exam(ctx.state, parent, local_parent)) return;
+  if (!answer_of(child) || !differs_from_local(ctx.state, parent, local_parent)) return;
+  // The parent has an outdated region's text, and its author has the task.
+  if (child.purpose == Purpose::region && is_outdated(*answer_of(child), parent)) return;
   keep_region_late(ctx, parent, child);
   open_other_exam_conflict(ctx, parent);
 }
@@ -202,6 +206,7 @@ void follow_shared_order(Context& ctx, Exam& child, const Exam& local_parent) {
 ExamId create_child(Context& ctx, const Arrival& arrival) {
   const Exam* parent = ctx.state.exams().find(arrival.exam.parent);
   const ExamId id = create_imported(ctx, arrival, {});
+  if (parent) translate_bases(ctx.state, ctx.state.edit_exam(id), *arrival.parent, *parent);
   const bool is_listed = parent && parent->children.size() < children_limit(ctx.level());
   const bool is_replacement = arrival.exam.purpose == Purpose::replacement;
   const bool is_needed = is_listed && !is_ended_unread(parent->state) &&
@@ -335,6 +340,7 @@ bool import_exam(Context& ctx, Arrival arrival, const ExamTransfer& transfer) {
     arrival.before = *known;
   }
   limit_to_present(ctx, exam);
+  if (levels::binds_texts(ctx.level())) replay::infer_bases(exam);
   record.exam = place_arrival(ctx, arrival, transfer.order);
   store_import(ctx, std::move(record));
   note_end_of_cut(ctx);
@@ -431,7 +437,11 @@ Answer on_import_exams(Context& ctx, const ImportExams& command) {
   answer.duplicate = true;
   for (std::size_t i = 0; i < transfers.size(); ++i) {
     std::vector<Arrival> family;
-    for (Exam& exam : transfers[i].exams) family.push_back({std::move(exam), command.twins, i});
+    for (Exam& exam : transfers[i].exams) {
+      // The shared room may have been restored from a backup that is older than the rise.
+      if (!levels::binds_texts(ctx.level())) replay::drop_bases(exam);
+      family.push_back({std::move(exam), command.twins, i});
+    }
     renumber_regions(ctx, family);
     for (Arrival& arrival : family) {
       if (arrival.exam.parent) arrival.parent = &family.front().exam;

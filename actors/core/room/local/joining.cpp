@@ -5,12 +5,14 @@
 // one side applies. Changes on both sides are left to the duty head.
 #include <algorithm>
 
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/hazards.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/late_text.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/notices.hpp"
+#include "actors/core/room/rules/omitted_arguments.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 #include "actors/core/room/rules/reports.hpp"
 #include "actors/core/room/rules/twins.hpp"
@@ -37,6 +39,24 @@ Assessment local_assessment(const Context& ctx, const Arrival& arrival) {
   return concerns.empty() ? Assessment{} : Assessment{Impact::stop, concerns};
 }
 
+/// The two orders differ by a merge, or by another code for the same examination.
+bool is_only_renamed(const Context& ctx, const Exam& exam, const Exam& local) {
+  const bool has_other_name = exam.request.patient_key != local.request.patient_key ||
+                              exam.request.procedure != local.request.procedure;
+  return levels::binds_texts(ctx.level()) && has_other_name &&
+         !differs_from_local(ctx.state, exam, local);
+}
+
+/// The local stops do not name a change before the protocol, or what differed from the start.
+Assessment with_differences(const Context& ctx, const Exam& exam, const Exam& local,
+                            Assessment change) {
+  if (!levels::binds_texts(ctx.level())) return change;
+  const Concerns differing = differences_from_local(ctx.state, exam, local);
+  if (!differing.empty()) change.add({Impact::stop, differing});
+  change.question_side = current_order(local).question_side;
+  return change;
+}
+
 void join_order(Context& ctx, Exam& exam, const Arrival& arrival) {
   const Exam& local = arrival.exam;
   const Bits128 theirs = order_version(local.request), ours = order_version(exam.request);
@@ -44,21 +64,25 @@ void join_order(Context& ctx, Exam& exam, const Arrival& arrival) {
   const Bits128 agreed = arrival.before ? arrival.before->order : local.local.shared_order;
   const bool is_changed_there = agreed ? theirs != agreed : was_amended(local);
   const bool is_changed_here = agreed ? ours != agreed : was_amended(exam);
-  const bool has_same_patient = agreed || !are_two_patients(ctx.state, exam.request, local.request);
-  const Assessment there = local_assessment(ctx, arrival);
+  const bool has_same_patient = agreed || is_same_patients_order(ctx.state, local, exam);
+  Assessment there = local_assessment(ctx, arrival);
+  if (there.impact == Impact::unassessed && is_only_renamed(ctx, exam, local))
+    there.impact = Impact::inform;
+  if (there.impact == Impact::stop) there = with_differences(ctx, exam, local, there);
   // A quiet change gives way to one that matters.
   const bool is_quiet_here = !was_amended(exam) && !has_event(exam, EventKind::order_linked) &&
                              exam.request.patient_key == local.request.patient_key;
   const bool gives_way = !is_changed_here || (is_quiet_here && there.impact == Impact::stop);
   if (is_changed_there && gives_way && has_same_patient)
-    return apply_changed_order(ctx, exam, local.request, there);
+    return apply_changed_order(ctx, exam, local.request, with_differences(ctx, exam, local, there));
   if (is_changed_here && !is_changed_there) return;  // the shared order is the newer one
   // Neither version can be preferred, so a person decides if the difference matters.
   const bool loses_change = is_changed_there && there.impact != Impact::quiet;
-  if (loses_change || is_other_exam(ctx.state, exam, local)) {
+  if (loses_change || differs_from_local(ctx.state, exam, local)) {
     open_conflict(ctx, exam, "la demande diffère de celle reçue en autonomie : appeler l'hôpital");
-    if (there.impact == Impact::stop)
-      stop_exam(ctx, exam, there.concerns | Concerns::of(Concern::set_aside));
+    if (there.impact != Impact::stop) return;
+    stop_exam(ctx, exam, there.concerns | Concerns::of(Concern::set_aside));
+    doubt_order(ctx, exam, there.concerns);
   }
 }
 
@@ -94,7 +118,7 @@ void join_history(Context& ctx, Exam& exam, const Arrival& arrival) {
   const Exam& local = arrival.exam;
   for (TimelineItem item : local.timeline) {
     if (arrival.before && item.index <= arrival.before->revision) continue;
-    // The shared exam has its own record of each change. See join_known_changes().
+    // The shared exam has its own record of each change.
     if (is_stop(item) || is_event(item, EventKind::text_received) ||
         is_event(item, EventKind::change_acked))
       continue;
@@ -336,6 +360,7 @@ bool is_carried_over(TaskKind task, const Exam& exam) {
     case TaskKind::review_change:
     case TaskKind::phoned_before:
     case TaskKind::unapproved_scan:
+    case TaskKind::unconfirmed_side:
       return true;
     case TaskKind::urgency_asked:
       return is_open(exam);  // the urgency matters until the report
@@ -367,8 +392,9 @@ void join_tasks(Context& ctx, Exam& exam, const Arrival& arrival) {
   if (has_task(local, TaskKind::phoned_before))
     exam.has_only_similar_twins = local.has_only_similar_twins && !has_likely_twin(exam);
   for (const Task& task : local.tasks) {
-    if (is_carried_over(task.kind, exam) && !is_text_review(local, task.kind))
-      open_task(ctx, exam, task.kind, ctx.rules().task);
+    if (!is_carried_over(task.kind, exam) || is_text_review(local, task.kind)) continue;
+    if (task.kind == TaskKind::images_after_report) add_task_item(ctx, exam, task.kind);
+    open_task(ctx, exam, task.kind, ctx.rules().task);
   }
   if (has_task(local, TaskKind::review_change))
     exam.stops.unreviewed = exam.stops.unreviewed | local.stops.unreviewed;
@@ -380,34 +406,18 @@ bool was_amended(const Exam& exam) {
   return has_event(exam, EventKind::request_amended) || !exam.stops.all.empty();
 }
 
-bool is_other_exam(const State& state, const Exam& exam, const Exam& local) {
-  const Request &one = exam.request, &other = local.request;
-  if (is_another(one.patient_key, other.patient_key)) return true;
-  if (are_two_patients(state, one, other)) return true;
-  if (one.side != other.side) return true;
-  // A value that only one of them states is no difference.
-  const bool names_modalities =
-      one.modality != Modality::unknown && other.modality != Modality::unknown;
-  if (names_modalities && one.modality != other.modality) return true;
-  if (one.procedure.empty() || other.procedure.empty()) return false;
-  // A copy and its original that only changed quietly have two names for one procedure.
-  const bool is_copy = levels::assesses_changes(state.scalars().level) && local.local.shared;
-  const bool is_amended = was_amended(exam) || was_amended(local);
-  if (is_copy && !is_amended) return false;
-  return one.procedure != other.procedure;
-}
-
-void join_exam(Context& ctx, Exam& exam, const Arrival& arrival) {
+void join_exam(Context& ctx, Exam& exam, Arrival arrival) {
   const Exam& local = arrival.exam;
   const Exam shared = exam;
   set_flag(exam, ExamFlag::local, true);
   settle_claim(ctx, exam);
   exam.vital_cue = std::max(exam.vital_cue, local.vital_cue);
   join_order(ctx, exam, arrival);
+  translate_bases(ctx.state, arrival.exam, local, exam);
   if (local.id != exam.id) add_missing(exam.local.numbers, {local.id}, limits::local_numbers_count);
   // Only the order's number says that they are one exam, and it may be of two patients.
-  const bool is_in_doubt = !local.local.shared && local.id != exam.id &&
-                           are_two_patients(ctx.state, exam.request, local.request);
+  const bool is_in_doubt =
+      !local.local.shared && local.id != exam.id && !is_same_patients_order(ctx.state, local, exam);
   if (!is_in_doubt) join_progress(ctx, exam, arrival);
   join_reports(ctx, exam, arrival);
   warn_of_wrong_study(ctx, exam, arrival);

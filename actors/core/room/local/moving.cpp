@@ -2,6 +2,7 @@
 // after it unless it has changed meanwhile (T39).
 #include <algorithm>
 
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
@@ -167,7 +168,8 @@ void keep_for_reader(Context& ctx, Exam& exam, const Exam& moved) {
   const bool is_taken = exam.state != ExamState::ready || exam.reserved_for ||
                         std::ranges::count(exam.excluded, reader) > 0;
   // Their text is about another patient, side or procedure, or about other images.
-  const bool has_changed = is_other_exam(ctx.state, exam, moved) || !has_same_images(exam, moved);
+  const bool has_changed =
+      differs_from_local(ctx.state, exam, moved) || !has_same_images(exam, moved);
   if (is_taken || has_changed) return;
   exam.last_reader = reader;
   exam.interrupted_epoch = moved.interrupted_epoch;

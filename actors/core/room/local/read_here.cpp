@@ -2,9 +2,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/core/room/replay/level_12.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
+#include "actors/core/room/rules/order_refresh.hpp"
 
 namespace vigie::room {
 namespace {
@@ -65,6 +67,15 @@ Exam& insert_copy(Context& ctx, Exam exam, const OrderRecord& order) {
     return task.kind != TaskKind::identity && task.kind != TaskKind::ai_result && !is_review;
   });
   exam.stops.all = {};
+  exam.shown.clear();
+  exam.was_result_phoned = false;
+  exam.unlisted_result = {};
+  if (!levels::binds_texts(ctx.level())) replay::drop_bases(exam);
+  if (!levels::assumes_nothing_seen(ctx.level())) {
+    exam.revisions = {};
+  } else if (exam.stops.count > 0 && !exam.revisions.last_stop) {
+    exam.revisions.last_stop = exam.stops.revision();  // the copy has no timeline to infer it from
+  }
   set_flag(exam, ExamFlag::late_report | ExamFlag::critical | ExamFlag::cancel_asked, false);
   set_flag(exam, ExamFlag::reader_regulated | ExamFlag::read_twice, false);
   if (levels::delivers_every_message(ctx.level())) set_flag(exam, ExamFlag::undelivered, false);
@@ -123,6 +134,7 @@ Refusal check_read_here(const Attempt& ctx, const Exam& exam, bool is_shared) {
 Answer on_read_here(Context& ctx, const ReadHere& command) {
   if (!ctx.state.local_room()) return refuse(Errc::wrong_state, Why::no_local_room);
   if (ctx.role != Role::node && !is_reason(command.reason)) return refuse_reason();
+  if (is_order_refresh(ctx, ctx.proposal.command)) return refresh_order(ctx, command);
   if (const Exam* here = ctx.state.exams().find(command.exam)) {
     const bool confirms = ctx.role == Role::node && !command.reason.empty();
     return confirms ? confirm_copy(ctx, *here) : take_local(ctx, *here, command.reason);

@@ -86,6 +86,10 @@ void detach_from_room(const Context& ctx, Exam& exam) {
   for (Report& text : exam.held_texts) text.index = ctx.index;
   for (RegionText& region : exam.regions) region.text.index = ctx.index;
   for (CriticalMark& mark : exam.critical_marks) mark.index = ctx.index;
+  for (Task& task : exam.tasks) {
+    task.opened = levels::assumes_nothing_seen(ctx.level()) ? ctx.index : LogIndex{};
+    if (task.newest_item) task.newest_item = task.opened;
+  }
   for (Decision& decision : exam.decisions) decision.index = ctx.index;
   for (Study& study : exam.imaging.studies) study.changed = ctx.index;
 }

@@ -51,6 +51,7 @@ Refusal check(const Attempt& ctx, const Bypass& command);
 Refusal check(const Attempt& ctx, const Cancel& command);
 Refusal check(const Attempt& ctx, const Claim& command);
 Refusal check(const Attempt& ctx, const CloseTask& command);
+Refusal check(const Attempt& ctx, const ConfirmReport& command);
 Refusal check(const Attempt& ctx, const DeclineOffer& command);
 Refusal check(const Attempt& ctx, const DeferWait& command);
 Refusal check(const Attempt& ctx, const Direct& command);

@@ -30,6 +30,10 @@ bool is_supervised(const State& state, const Exam& exam, PersonId reader);
 std::vector<const Report*> texts_to_review(const Exam& parent);
 /// True if `signer` is supervised, and no autonomous reader has reviewed `report`.
 bool needs_supervision(const State& state, const Exam& exam, PersonId signer, const Report& report);
+/// A region that was signed below level 12 joins the report only together with `report`.
+bool has_unreviewed_region(const State& state, const Exam& exam, const Report& report);
+/// The sender is supervised, and a reviewer has signed the exam's report (T78).
+bool withdraws_seniors_report(const Attempt& ctx, const Exam& exam);
 
 /// The parent's next version waits for this reading.
 bool blocks_parent(const Exam& child, const Exam& parent);

@@ -53,6 +53,7 @@ struct Context {
   /// The lost centres, the directory or the level changed: see update_derived_tasks().
   bool concerns_all_exams = false;
   std::uint16_t written_revision = 0xffff;  ///< of the directory, at `written`
+  std::uint32_t written_images = 0;         ///< of the exam, at `written`; 0: as now
 
   const Directory& directory() const { return state.directory(); }
   const Rules& rules() const { return state.directory().rules; }
@@ -217,6 +218,8 @@ void note(Context& ctx, Exam& exam, EventKind kind, std::string text);
 /// To be done within that time; one that is open already stays.
 void open_task(Context& ctx, Exam& exam, TaskKind kind, Millis within);
 /// If it is open.
+/// If the task is open already, its owners are alerted again.
+void open_or_repeat_task(Context& ctx, Exam& exam, TaskKind kind, Millis within);
 void close_task(Context& ctx, Exam& exam, TaskKind kind);
 /// Drops the tasks of an exam that is cancelled or refused.
 void drop_tasks(Exam& exam);

@@ -33,8 +33,6 @@ void resend_for_filing(Context& ctx, Exam& exam, bool was_filed,
                        const char* reason = "patient ou numéros de la demande mis à jour");
 /// Sends the current report, withdrawal or ending again, because an outdated message followed it.
 void repeat_result(Context& ctx, Exam& exam);
-/// A task has closed: carries out a resend that waited for a decision about the patient.
-void resume_resend(Context& ctx, Exam& exam);
 
 // reopen.cpp
 /// Brings the command's exam back into the room, however long ago it closed.

@@ -33,13 +33,14 @@ constexpr bool closes_every_task(Level level) { return level >= Level{2}; }
 inline std::uint16_t unknown_before(Level level, const Command& command) {
   using enum CommandNumber;
   const auto number = static_cast<CommandNumber>(command.index());
-  const Level needed = number >= ack_instructions ? Level{12}
-                       : number >= record_dose    ? Level{11}
-                       : number >= remember       ? Level{10}
-                       : number >= ack_change     ? Level{9}
-                       : number >= rotate_key     ? Level{7}
-                       : number >= file_report    ? Level{3}
-                                                  : Level{};
+  const Level needed = number >= confirm_report     ? Level{13}
+                       : number >= ack_instructions ? Level{12}
+                       : number >= record_dose      ? Level{11}
+                       : number >= remember         ? Level{10}
+                       : number >= ack_change       ? Level{9}
+                       : number >= rotate_key       ? Level{7}
+                       : number >= file_report      ? Level{3}
+                                                    : Level{};
   return level >= needed ? 0 : static_cast<std::uint16_t>(number);
 }
 /// A door files what its readers wrote while nobody led.
@@ -349,5 +350,18 @@ constexpr bool checks_imported_order(Level level) { return level >= Level{12}; }
 constexpr bool omits_void_urgency_change(Level level) { return level >= Level{12}; }
 /// An import does not restart the wait for a report's acknowledgement or opening (T53).
 constexpr bool keeps_waits_at_import(Level level) { return level >= Level{12}; }
+
+// Level 13 also knows `confirm_report` (unknown_before()).
+
+/// Each text stores what it was written for, and only that decides whether it is sent (T73 to T75).
+constexpr bool binds_texts(Level level) { return level >= Level{13}; }
+/// An omitted `revision`, `seen` or `through` covers nothing that is new (T76).
+constexpr bool assumes_nothing_seen(Level level) { return level >= Level{13}; }
+/// A text that contradicts the order's side needs its confirmed read-back (T77).
+constexpr bool requires_read_back(Level level) { return level >= Level{13}; }
+/// Only a countersignature makes a supervised reader's text final, or withdraws a senior's (T78).
+constexpr bool requires_countersignature(Level level) { return level >= Level{13}; }
+/// A copy in a local room can be given the shared exam's current order (T79).
+constexpr bool refreshes_copies(Level level) { return level >= Level{13}; }
 
 }  // namespace vigie::room::levels

@@ -8,6 +8,7 @@
 
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/local_room.hpp"
+#include "actors/core/room/rules/reports.hpp"
 #include "messages/types/node/report_timeline.hpp"
 
 namespace vigie::room {
@@ -78,7 +79,15 @@ void keep_parked_as_late(Context& ctx, Exam& exam, Report report);
 /// After a new version: asks to phone if it goes out as preliminary, or replaces one that did.
 void ask_to_phone(Context& ctx, Exam& exam);
 /// `report` went out as preliminary, and becomes late: no final report will confirm it.
-void ask_to_phone_late(Context& ctx, Exam& exam, const Report& report);
+void ask_to_phone_late(Context& ctx, Exam& exam, Report& report);
+/// A text that a centre has stored counts as sent: a cut-off one sends it as preliminary, and does
+/// not record that.
+void note_sent_while_stored(Context& ctx, Exam& exam, Report& late);
+LocalSending local_sending_of(const Exam& exam, const Report& report);
+/// A local room sent this signed report to the hospital as preliminary.
+inline bool was_sent_as_preliminary(const Exam& exam, const Report& report) {
+  return local_sending_of(exam, report) == LocalSending::preliminary;
+}
 /// Does the hospital have such a report?
 bool has_late_preliminary(const Exam& exam);
 
@@ -128,15 +137,24 @@ void take_unlinked_in(Context& ctx, Exam& exam);
 
 // joining.cpp, joined_reports.cpp
 /// Adds to a shared exam what happened to its order in a local room.
-void join_exam(Context& ctx, Exam& exam, const Arrival& arrival);
+void join_exam(Context& ctx, Exam& exam, Arrival arrival);
 /// Did its order change, other than quietly?
 bool was_amended(const Exam& exam);
-/// Do the two name another patient, side, procedure or modality?
-bool is_other_exam(const State& state, const Exam& exam, const Exam& local);
 /// Tells the duty head that a text was signed for another patient, side or procedure.
 void open_other_exam_conflict(Context& ctx, Exam& exam);
 /// Makes each new report the exam's next version, or else a late report.
 void join_reports(Context& ctx, Exam& exam, const Arrival& arrival);
+/// The local room's `version` is the one that follows the shared exam's newest.
+bool continues_report(Level level, const Exam& exam, const Exam& local, const Report& version);
+/// Carries out the admission of a text that `local` brings.
+Answer store_imported(Context& ctx, Exam& exam, const Exam& local, Report text,
+                      Admission admission);
+/// The version may have come as a late report first, and been adopted since. A text with its id and
+/// other words stays, under another id.
+void remove_late_copy(const Context& ctx, Exam& exam, const Report& version);
+/// Makes an imported text the exam's next version.
+void adopt_version(Context& ctx, Exam& exam, const Exam& local, Report version);
+void store_as_late_report(Context& ctx, Exam& exam, const Exam& local, Report report);
 /// Marks as acknowledged what the local room has delivered already.
 void join_deliveries(Context& ctx, Exam& exam, const Arrival& arrival);
 

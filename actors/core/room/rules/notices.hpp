@@ -29,6 +29,14 @@ void change_chart(Context& ctx, Exam& exam, const PatientKey& patient, const Ass
                   const std::string& former_payload);
 /// Another person's chart may hold the report.
 bool has_wrong_chart(const Exam& exam);
+/// Records another person's chart to which the ledger has sent nothing.
+void remember_chart(Context& ctx, Exam& exam, const PatientKey& patient, const std::string& sealed);
+/// False for a chart that remember_chart() has listed, and to which nothing was sent since.
+bool may_have_had_report(Level level, const Exam& exam, const FormerChart& chart);
+/// A text for `patient` may be in their former chart. @return false: the exam knows no such chart.
+bool mark_wrong_charts(Exam& exam, const PatientKey& patient);
+/// Rows were removed: makes each owner send the row that is now the first for its feed.
+void announce_first_rows(Context& ctx, const Exam& exam);
 /// The report has gone only to charts that the exam has left.
 bool is_only_in_former_charts(const Exam& exam);
 /// nullptr: the row goes under the exam's patient.
@@ -37,6 +45,11 @@ auto* chart_of(auto& exam, const Delivery& row) {
 }
 enum class Charts { all, of_other_persons };
 void queue_chart_withdrawals(Context& ctx, Exam& exam, const Establishment& hospital, Charts which);
+/// Follows up the result that the local room has left in its exam's chart, whatever has become of
+/// the text (T74).
+void join_sent_result(Context& ctx, Exam& exam, const Exam& local);
+/// Asks the duty head to have a cut-off centre's report removed from another person's chart.
+void open_other_chart_conflict(Context& ctx, Exam& exam);
 /// Adds the charts to which only a local room has sent the report.
 void join_charts(Context& ctx, Exam& exam, const Exam& local);
 

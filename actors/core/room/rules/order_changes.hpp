@@ -7,6 +7,11 @@
 
 namespace vigie::room {
 
+/// A report that was written without knowing these may describe the wrong exam.
+inline constexpr Concerns bearing_on_report =
+    Concerns::of(Concern::side, Concern::procedure, Concern::modality, Concern::region,
+                 Concern::injection, Concern::patient);
+
 /// The assessment on which the room acts: none below level 10, and a stop if a known side or
 /// modality is replaced, whatever the entry node says. Its hazards are weighed (T63).
 Assessment checked_assessment(const Context& ctx, const Exam& exam, const Request& newer,
@@ -36,9 +41,7 @@ void clear_unacked(Exam& exam);
 /// True if the exam has had a stop since it was shown with `revision`. False for 0.
 /// Late text raises the revision too, but is no stop.
 bool has_changed_since(const Attempt& ctx, const Exam& exam, std::uint32_t revision);
-/// The changes since `revision` that bear on a report, as Why::request_changed; nothing for 0.
-std::optional<Reason> changes_since(const Exam& exam, std::uint32_t revision);
-/// The timeline item of a stop. Only procedure_changed marks a report (misses_change()).
+/// The timeline item of a stop. It is procedure_changed if the stop bears on a report.
 EventKind timeline_kind_of(Concerns concerns);
 bool is_stop(const TimelineItem& item);
 

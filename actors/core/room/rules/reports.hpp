@@ -1,27 +1,43 @@
-// How a text becomes a report. Every text that a reader sends, and every late one that is adopted,
-// goes through admit_report(). An import repeats what that function has decided in a local room.
+// How a text becomes a report. Every text goes through admit_report(): live, forwarded,
+// countersigned, adopted or imported. recalls.hpp covers what the order does to it afterwards.
 #pragma once
 
 #include <cstdint>
 #include <string>
 
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/context.hpp"
 
 namespace vigie::room {
 
 // rules/reporting/admission.cpp
 enum class Admission : std::uint8_t {
-  sent,      ///< it goes to the hospital as what it is
-  late,      ///< its author does not have the exam (T16b)
-  outdated,  ///< the request has changed since its author saw it (T48)
-  waits,     ///< another reading must come first (T16, R13)
+  sent,         ///< it goes to the hospital as what it is
+  late,         ///< its author does not have the exam (T16b)
+  outdated,     ///< the request has changed since its author saw it (T48)
+  waits,        ///< another reading must come first (T16, R13)
+  unconfirmed,  ///< it contradicts the order's side, and its author can still be asked (T77)
 };
-/// @param report Has the kind that its sender wants; `late` for one that is adopted.
-/// @param revision Of the request, as its author saw it; 0: not stated.
+/// How a text has arrived.
+struct TextSource {
+  std::uint32_t revision = 0;   ///< as its command states it; read only below level 13
+  SideCheck side = {};          ///< `is_queued` also for one that a node has stored
+  const Exam* local = nullptr;  ///< the local room's record that brings it
+};
+TextSource source_of(const Context& ctx, const auto& command) {
+  TextSource source{command.revision, command.side_check};
+  source.side.is_queued |= static_cast<bool>(ctx.written);
+  return source;
+}
+/// @param report Has its basis, and the kind that its sender wants; `late` for one that is adopted.
 Admission admission_of(const Attempt& ctx, const Exam& exam, const Report& report,
-                       std::uint32_t revision = 0);
+                       const TextSource& source = {});
 /// Carries that decision out. The text is stored in every case.
-Answer admit_report(Context& ctx, Exam& exam, Report report, std::uint32_t revision = 0);
+Answer admit_report(Context& ctx, Exam& exam, Report report, const TextSource& source = {});
+/// The same for Admission::late.
+Answer admit_as_late(Context& ctx, Exam& exam, Report report, const TextSource& source);
+/// T77: asks the author about a side that nobody could ask about when the text was signed.
+void ask_about_side(Context& ctx, Exam& exam, const Report& text, const TextSource& source);
 /// Stores a text that its author must look at again, and returns the reply that says why.
 Answer hold_unsent(Context& ctx, Exam& exam, Report text, Errc code, Reason reason);
 /// Replaces the preliminary report and delivers it. The exam's state does not change.
@@ -34,7 +50,14 @@ inline constexpr std::size_t held_texts_max = 12;
 void hold_text(Exam& exam, Report text);
 
 // rules/reporting/reports.cpp
-Report make_report(const Context& ctx, ReportId id, const Epoch& epoch, const std::string& text);
+Report unbound_report(const Context& ctx, ReportId id, const Epoch& epoch, const std::string& text);
+/// A text with its basis, if its exam is in the room.
+Report make_report(const Context& ctx, const auto& command, const Epoch& epoch) {
+  Report report = unbound_report(ctx, command.report, epoch, command.text);
+  if (const Exam* exam = ctx.state.exams().find(command.exam))
+    bind_text(ctx, *exam, report, command.revision, command.side_check.is_queued);
+  return report;
+}
 /// That of the newest whole text, or of an addendum to it; empty: none.
 std::string critical_mark(const Exam& exam);
 /// A critical result is not settled, or is in a held or late text.

@@ -8,19 +8,27 @@
 #include <vector>
 
 #include "actors/core/room/rules/context.hpp"
+#include "actors/core/room/rules/reports.hpp"
 
 namespace vigie::room {
 
 // region_texts.cpp: builds the report of a split exam. These work on a copy too.
+std::string region_title(Region region);
 void append_addendum(Report& text, const Report& addendum);
 /// A colleague is reading one of the exam's regions, or has read it.
 bool is_split(const State& state, const Exam& exam);
+/// The regions that colleagues are reading, or have read.
+Set<Region> regions_handed_over(const State& state, const Exam& exam);
+/// The region's text is outdated, and nobody has confirmed or discarded it (T74).
+bool awaits_author(const Exam& exam, const RegionText& region);
+/// Neither the order nor the images changed between the two texts.
+bool is_for_same_exam(const Exam& exam, const Report& earlier, const Report& text);
 /// The text of the exam's own reader; nullptr: there is none.
 const RegionText* main_text(const Exam& exam);
 RegionText region_text_of(const State& state, const Exam& child, const Report& text);
 /// @return False if the parent already has the signed text of that child exam.
 bool store_region_text(const State& state, Exam& parent, const RegionText& region);
-/// `basis` with the texts and critical marks of all regions.
+/// `basis` with the texts and critical marks of all regions that are not outdated.
 Report whole_report(const State& state, const Exam& exam, Report basis);
 /// `whole` has every region of `part`, word for word.
 bool has_words(const Report& whole, const Report& part);
@@ -36,13 +44,18 @@ bool has_replaced_region(const Exam& exam, PersonId author, std::string_view cor
 /// @param drafted_by For a countersignature, the author of the reviewed text.
 Report with_regions(const State& state, Exam& exam, Report text, PersonId drafted_by = {});
 
+// typed_headings.cpp
+/// T75: `typed` with quotation_mark before each line that looks like a region's heading or like
+/// the notice of an incomplete report, unless the room wrote that line for this exam.
+std::string with_quoted_headings(const State& state, const Exam& exam, std::string typed);
+
 // regions.cpp
 /// Sends the preliminary or signed text of a region to the hospital.
 void deliver_region(Context& ctx, const Exam& child, const Report& text);
 /// The first region that this person has signed, other than the main text; nullptr: there is none.
 const RegionText* signed_region_of(const Exam& exam, PersonId author);
 /// Sends an addendum by a region's author while the report is still preliminary.
-Answer add_to_region(Context& ctx, Exam& exam, Report addendum, std::uint32_t revision);
+Answer add_to_region(Context& ctx, Exam& exam, Report addendum, const TextSource& source);
 /// If `child` is a signed region of an open exam, stores its text there as a late report. It then
 /// does not join the exam's report.
 void keep_region_late(Context& ctx, Exam& exam, const Exam& child);

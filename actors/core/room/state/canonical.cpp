@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "messages/types/node/basis.hpp"
+
 namespace vigie::room {
 
 static_assert(sizeof(ExamFlag) == 4,
@@ -49,6 +51,10 @@ template <class F, Is<Checklist> T>
 void fields(F&& f, T& x) {
   f(x.allergy, x.renal, x.implant, x.pregnancy);
 }
+template <class F, Is<UnlistedResult> T>
+void fields(F&& f, T& x) {
+  f(x.is_set, x.order, x.is_in_former_chart);
+}
 template <class F, Is<Instruction> T>
 void fields(F&& f, T& x) {
   f(x.kind, x.to, x.text, x.needs_person, x.message, x.number, x.by, x.at, x.via, x.received_by,
@@ -73,6 +79,18 @@ void fields(F&& f, T& x) {
 template <class F, Is<CriticalMark> T>
 void fields(F&& f, T& x) {
   f(x.finding, x.text, x.author, x.purpose, x.index, x.at, x.revision, x.is_settled);
+}
+template <class F, Is<OrderRevision> T>
+void fields(F&& f, T& x) {
+  f(x.revision, x.order);
+}
+template <class F, Is<ShownOrder> T>
+void fields(F&& f, T& x) {
+  f(x.reader, x.order);
+}
+template <class F, Is<KnownRevisions> T>
+void fields(F&& f, T& x) {
+  f(x.claimed, x.first_unreviewed, x.first_unacked, x.last_stop, x.offered);
 }
 template <class F, Is<PartyIdentity> T>
 void fields(F&& f, T& x) {
@@ -364,6 +382,41 @@ void fields(F&& f, FindingsTail<T> tail) {
   for (auto& finding : tail.exam.findings) f(finding.study, finding.accession);
 }
 
+/// The members that level 13 added to every text.
+template <Is<Exam> T>
+struct BasesTail {
+  T& exam;
+  bool is_empty() const {
+    bool is_unused = true;
+    for_each_text(exam, [&](const Report& text) {
+      is_unused &= text.basis == Basis{} && text.sent_locally == LocalSending::none &&
+                   !text.is_recalled && !text.is_partial;
+    });
+    return is_unused;
+  }
+};
+template <class F, class T>
+void fields(F&& f, BasesTail<T> tail) {
+  for_each_text(tail.exam,
+                [&](auto& x) { f(x.basis, x.sent_locally, x.is_recalled, x.is_partial); });
+}
+
+/// What an omitted `seen` or `through` does not cover, from level 13 on.
+template <class T>
+struct NewItemsTail {
+  T& exam;
+  bool is_empty() const {
+    return std::ranges::all_of(exam.tasks,
+                               [](const Task& one) { return !one.opened && !one.newest_item; }) &&
+           std::ranges::none_of(exam.to_hospital, &Instruction::follows_pending);
+  }
+};
+template <class F, class T>
+void fields(F&& f, NewItemsTail<T> tail) {
+  for (auto& task : tail.exam.tasks) f(task.opened, task.newest_item);
+  for (auto& instruction : tail.exam.to_hospital) f(instruction.follows_pending);
+}
+
 template <class F, Is<Exam> T>
 void fields_and_tails(F& f, T& x) {
   fields(f, x);
@@ -373,13 +426,16 @@ void fields_and_tails(F& f, T& x) {
   LedgerTail<T> ledger{x};
   PriorsTail<T> priors{x};
   FindingsTail<T> findings{x};
+  BasesTail<T> bases{x};
+  NewItemsTail<T> new_items{x};
   // Append a new member here.
   f.tails(level_9, x.local, x.stops, revisions, x.unlinked_studies, held, ledger,
           x.possible_findings, priors, findings, x.late_text, x.checklist, x.awaits_feed,
           x.instructions_issued, x.to_hospital, x.deferrals, x.lifted_hold, x.critical_marks,
           x.has_open_child, x.answer_for, x.is_answer_unread, x.submission, x.regions,
           x.countersignatures, x.hazards.bits, x.scan, x.vital_cue, x.has_only_similar_twins,
-          x.interrupted_epoch);
+          x.interrupted_epoch, bases, x.orders, x.shown, x.revisions, x.was_result_phoned,
+          new_items, x.unlisted_result, x.images_at_acceptance);
 }
 
 }  // namespace

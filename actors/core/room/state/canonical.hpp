@@ -50,6 +50,15 @@ template <class F, Is<Bits128> T>
 void fields(F&& f, T& x) {
   f(x.high, x.low);
 }
+template <class F, Is<OrderBasis> T>
+void fields(F&& f, T& x) {
+  f(x.patient, x.side, x.modality, x.procedure, x.region, x.doubts, x.unknown.bits,
+    x.question_side);
+}
+template <class F, Is<Basis> T>
+void fields(F&& f, T& x) {
+  f(x.is_set, x.is_inferred, x.order, x.images, x.handed_over.bits);
+}
 template <class F, Is<Report> T>
 void fields(F&& f, T& x) {
   f(x.id, x.version, x.kind, x.settled, x.epoch, x.author, x.site, x.index, x.at, x.text,
@@ -403,6 +412,7 @@ constexpr Skill last_of(Skill) { return Skill::paediatric; }
 constexpr ExamState last_of(ExamState) { return ExamState::suspended; }
 constexpr ExamFlag last_of(ExamFlag) { return ExamFlag{0xffff'ffff}; }
 constexpr ReportKind last_of(ReportKind) { return ReportKind::withdrawal; }
+constexpr LocalSending last_of(LocalSending) { return LocalSending::final_; }
 constexpr TaskKind last_of(TaskKind) { return TaskKind{task_kind_count - 1}; }
 constexpr Verdict last_of(Verdict) { return Verdict::unknown; }
 constexpr StudyState last_of(StudyState) { return StudyState::gone; }

@@ -103,7 +103,7 @@ struct ParkedReport {
 template <class F, Is<ParkedReport> T>
 void fields(F&& f, T& x) {
   f(x.id, x.exam, x.report);
-  f.tails(x.report.revision);
+  f.tails(x.report.revision, x.report.basis, x.report.sent_locally, x.report.is_recalled);
 }
 
 /// A person's board account (level 9). Only boards read the blob.

@@ -192,6 +192,7 @@ void State::prune_orders(FedTime now) {
 }
 
 void State::insert_parked(ParkedReport report) {
+  report.report.is_partial = false;  // not stored: only a current report has this remark
   const ReportId id = report.id;
   if (!tables_.parked.find(id)) tables_.parked.insert(id, std::move(report));
 }

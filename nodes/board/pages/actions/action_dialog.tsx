@@ -10,11 +10,13 @@ import {patientName} from '../common/patient';
 import {useDirectory, useExam, usePolling} from '../common/queries';
 import type {Directory, Exam, Json, Row} from '../common/types';
 import {Button, Check, Trouble, useAction} from '../design/controls';
-import {ExamLine, PhonedResults, reportsInForce, ReportTexts} from '../exam/brief';
+import {ExamLine, PhonedResults, ReportTexts} from '../exam/brief';
+import {reportsInForce} from '../exam/reports_in_force';
 import {Checklist, checklistOf, checksFor, type Corrections} from '../exam/checklist';
 import {patientLine} from '../exam/facts';
 import {NewTexts} from '../exam/history';
 import {ChangedValues, IdentityWarnings} from '../exam/order';
+import {OutdatedTexts} from '../exam/outdated_texts';
 import {seenResults} from '../waits/causes';
 import {InstructionCall, ResultCall, resultCallOf} from '../waits/instructions';
 import {
@@ -23,6 +25,7 @@ import {
   commandFields,
   draftOf,
   fieldLabel,
+  leftOpen,
   type ScreenName,
   type Values,
 } from './actions';
@@ -38,6 +41,10 @@ addTexts({
   form_newer_result: [
     'L’appel est noté, mais UN AUTRE RÉSULTAT vient d’arriver. Dites-le aussi.',
     'The call is recorded, but ANOTHER RESULT has just arrived. Give that one too.',
+  ],
+  form_newer_item: [
+    'C’est noté, mais UN AUTRE ÉLÉMENT reste à voir. Rouvrez l’examen.',
+    'That is recorded, but ANOTHER ITEM is still open. Open the exam again.',
   ],
   form_any_reader: ['le mieux placé', 'best available reader'],
 });
@@ -70,7 +77,8 @@ async function perform({host, exam, action}: ActionProps, values: Values): Promi
   try {
     const answer = await (host.send?.(action.command, fields) ??
       command(action.command, host.link.role, fields));
-    if ((answer as Json | undefined)?.why === 'newer_result') throw new Error(tr('form_newer_result'));
+    const rest = leftOpen(answer as Json | undefined);
+    if (rest) throw new Error(rest);
     return action.name === 'ask_cancel' ? 'cancel' : action.name;
   } catch (error) {
     if (action.command !== 'cancel' || (error as Refused).body?.why !== 'cancel_asked') throw error;
@@ -207,7 +215,7 @@ function ActionDialog(props: ActionProps) {
           {newResult.content}
         </>
       ),
-      isPassed: isPassed && newResult.isPassed,
+      isPassed: isPassed && newResult.isPassed && (!!details || action.name !== 'confirm_report'),
     };
   };
   const newest = details ?? exam;
@@ -245,9 +253,10 @@ function ActionDialog(props: ActionProps) {
       onConfirm={confirm}
       onClose={() => host.open(null)}>
       {/* An acknowledgement shows the values that it sends. */}
-      <ExamLine exam={action.name === 'ack_change' ? exam : newest} />
+      <ExamLine exam={['ack_change', 'confirm_report'].includes(action.name) ? exam : newest} />
       {details && <ChangedValues exam={details} />}
       {details && action.name === 'same_patient' && <IdentityWarnings exam={details} />}
+      {details && action.name === 'confirm_report' && <OutdatedTexts exam={details} />}
       {details && <NewTexts exam={details} />}
       {details && action.name === 'take_over' && <PhonedResults exam={details} />}
       {action.name === 'provide_info' && <p className="callout calm">{newest.open_question}</p>}

@@ -2,6 +2,7 @@
 
 import type {Action, ActionName} from '../common/api_types';
 import {hasText, tr} from '../common/labels';
+import type {Row} from '../common/types';
 
 /** By the fields' keys. */
 export type Values = Record<string, string>;
@@ -45,6 +46,17 @@ export function answered(action: Action | undefined, answers: Values): Action | 
 
 export function commandFields(action: Action, exam: string, values: Values = {}): Record<string, unknown> {
   return {exam, ...action.fixed, ...withoutEmpty(values)};
+}
+
+/** The fields of `close_task`, which then covers only the order, results and items that `shown` has. */
+export function taskClosing(shown: Row, task: string, reason: string) {
+  const seen = shown.tasks.find((one) => one.task === task)?.newest_item ?? shown.result_index;
+  return {exam: shown.exam, task, reason, revision: shown.revision, seen};
+}
+
+/** What an accepted acknowledgement has left open, in words; empty: nothing. */
+export function leftOpen({why}: {why?: string} = {}) {
+  return why === 'newer_result' || why === 'newer_item' ? tr('form_' + why) : '';
 }
 
 export function actionLabel(screen: ScreenName, name: ActionName) {

@@ -193,6 +193,8 @@ export type ReadBack = {
   warnings: Array<"opposite_side" | "sides_differ" | "normal_conclusion" | "empty_conclusion" | "unfilled_field" | "unread_message" | "critical_lost" | "cancel_asked" | "colleague_answer" | "region_unread" | "replaces_report" | "in_progress">;
   /** Each warning in words. */
   questions?: { [key: string]: string };
+  /** A decimal number that stands for this very text and the order's side. Once the author has confirmed the questions, send it as `confirmed` in `sign`, `preliminary` or `revise_report`. A text with `opposite_side` is not sent without it. */
+  confirmed: string;
   /** The critical finding of the text that a correction or a countersignature replaces. */
   critical?: string;
   /** One more question, unless you know that the author has reloaded the images. */
@@ -788,7 +790,7 @@ export type Event = {
 };
 
 /** Unused numbers are reserved. An unknown kind reads as `none`: skip the event, but advance the cursor. */
-export type EventKind = "" | "RequestSubmitted" | "RequestRepeated" | "RequestAmended" | "RequestRefusedByRule" | "ExamCancelled" | "RegulationClaimed" | "RegulationReleased" | "RegulationOverdue" | "InfoRequested" | "InfoProvided" | "InfoOverdue" | "ProtocolAssigned" | "ExamRefused" | "AcquisitionStarted" | "ImagesProgress" | "ImagesMissing" | "ImagesStalled" | "ImagesAdded" | "ExamReady" | "ExamRelaxed" | "ExamWithoutReader" | "ReadOffered" | "ReadAccepted" | "ReadDeclined" | "OfferExpired" | "OfferWithdrawn" | "ReadReleased" | "LeaseExpired" | "ReportPreliminary" | "ReportValidated" | "ReportLate" | "LateSettled" | "DeliveryOwed" | "DeliveryAcked" | "DeliveryFailed" | "ExamDelivered" | "ExamClosed" | "Reserved38" | "Reserved39" | "SessionAttached" | "SessionEnded" | "ReaderChanged" | "SiteUnreachable" | "SiteReachable" | "DirectoryApplied" | "LevelSet" | "ClockCorrected" | "ProtocolRevised" | "ProtocolAcked" | "UrgencySet" | "ExamHeld" | "ExamResumed" | "ReadSuspended" | "ImagesWanted" | "ReadTakenOver" | "ExamDirected" | "ExamPinned" | "CancelAsked" | "CancelRefused" | "ResultTold" | "ReportRevised" | "CriticalAcked" | "TaskOpened" | "TaskClosed" | "TaskOverdue" | "OrderLinked" | "ReadAsked" | "ChildRead" | "ReportOverdue" | "DutyTaken" | "DutyOffered" | "DutyLost" | "ExamHandedOver" | "AiReceived" | "SiteSet" | "OverflowOpened" | "OverflowClosed" | "ShiftSet" | "ShiftMissed" | "ExamBypassed" | "ExamReopened" | "SetAsideAsked" | "ProcedureChanged" | "ChangeAcked" | "ResendAsked" | "MessagePosted" | "MessageWaiting" | "MessagesRead" | "AcquisitionReported" | "StudyLinked" | "StudyUnlinked" | "StudyGone" | "StudyDismissed" | "PriorFound" | "ImagesUnrequested" | "StudiesChanged" | "DoseRecorded" | "ExamCopied" | "ExamMoved" | "ExamImported" | "ExamRemoved" | "ReadTwice" | "MessageRefused" | "OrderUpdated" | "WarningReceived" | "OrderRefused" | "RefusalsChanged" | "ResendNeeded" | "ResendConfirmed" | "ReportHeld" | "ReportOpened" | "TextReceived" | "InstructionsReceived" | "WaitDeferred" | "ReportReturned" | "CriticalRaised" | "AiResultReceived";
+export type EventKind = "" | "RequestSubmitted" | "RequestRepeated" | "RequestAmended" | "RequestRefusedByRule" | "ExamCancelled" | "RegulationClaimed" | "RegulationReleased" | "RegulationOverdue" | "InfoRequested" | "InfoProvided" | "InfoOverdue" | "ProtocolAssigned" | "ExamRefused" | "AcquisitionStarted" | "ImagesProgress" | "ImagesMissing" | "ImagesStalled" | "ImagesAdded" | "ExamReady" | "ExamRelaxed" | "ExamWithoutReader" | "ReadOffered" | "ReadAccepted" | "ReadDeclined" | "OfferExpired" | "OfferWithdrawn" | "ReadReleased" | "LeaseExpired" | "ReportPreliminary" | "ReportValidated" | "ReportLate" | "LateSettled" | "DeliveryOwed" | "DeliveryAcked" | "DeliveryFailed" | "ExamDelivered" | "ExamClosed" | "Reserved38" | "Reserved39" | "SessionAttached" | "SessionEnded" | "ReaderChanged" | "SiteUnreachable" | "SiteReachable" | "DirectoryApplied" | "LevelSet" | "ClockCorrected" | "ProtocolRevised" | "ProtocolAcked" | "UrgencySet" | "ExamHeld" | "ExamResumed" | "ReadSuspended" | "ImagesWanted" | "ReadTakenOver" | "ExamDirected" | "ExamPinned" | "CancelAsked" | "CancelRefused" | "ResultTold" | "ReportRevised" | "CriticalAcked" | "TaskOpened" | "TaskClosed" | "TaskOverdue" | "OrderLinked" | "ReadAsked" | "ChildRead" | "ReportOverdue" | "DutyTaken" | "DutyOffered" | "DutyLost" | "ExamHandedOver" | "AiReceived" | "SiteSet" | "OverflowOpened" | "OverflowClosed" | "ShiftSet" | "ShiftMissed" | "ExamBypassed" | "ExamReopened" | "SetAsideAsked" | "ProcedureChanged" | "ChangeAcked" | "ResendAsked" | "MessagePosted" | "MessageWaiting" | "MessagesRead" | "AcquisitionReported" | "StudyLinked" | "StudyUnlinked" | "StudyGone" | "StudyDismissed" | "PriorFound" | "ImagesUnrequested" | "StudiesChanged" | "DoseRecorded" | "ExamCopied" | "ExamMoved" | "ExamImported" | "ExamRemoved" | "ReadTwice" | "MessageRefused" | "OrderUpdated" | "WarningReceived" | "OrderRefused" | "RefusalsChanged" | "ResendNeeded" | "ResendConfirmed" | "ReportHeld" | "ReportOpened" | "TextReceived" | "InstructionsReceived" | "WaitDeferred" | "ReportReturned" | "CriticalRaised" | "ReportOutdated" | "ReportConfirmed" | "AiResultReceived";
 
 export type Urgency = "p0" | "p1" | "p2" | "p3";
 
@@ -980,6 +982,8 @@ export type Assessment = {
   /** From level 12 on: `vitalCue` replaces the exam's. */
   sets_vital_cue?: boolean;
   vital_cue?: VitalCue;
+  /** From level 13 on: left or right, if the clinical question names only that one. */
+  question_side?: Side;
 };
 
 /** How much a change of an order matters. */
@@ -1045,7 +1049,7 @@ export type Accept = {
   region?: Region;
   /** From level 9 on: free text for the technologist; at most `details`. */
   instructions?: string;
-  /** From level 10 on: the exam's `revision` as the user saw it. If the order has changed since, the reply is `stale`. 0: not stated. */
+  /** From level 10 on: the exam's `revision` as the user saw it. If the order has changed since, the reply is `stale`. 0: from level 13 on, the revision at the claim or at the last review; the reason is then `revision_needed`. */
   revision?: number;
   checklist?: Checklist;
 };
@@ -1127,12 +1131,18 @@ export type ReportText = {
   text: string;
   /** The code of a critical finding that the hospital must acknowledge. For a preliminary report, from level 9 on. */
   critical?: string;
-  /** From level 11 on: the exam's `revision` as the author saw it; 0: not stated. If the patient, side, procedure, modality, region or injection has changed since, the text is stored and not sent. The reply is then `stale` with the reason `request_changed`, and the reader still has the exam. */
+  /** The exam's `revision` as the author saw it. 0: the one that they accepted or last acknowledged. If the patient, side, procedure, modality, region or injection has changed since, the text is stored and not sent. The reply is then `stale` with the reason `request_changed`, and the reader still has the exam. */
   revision?: number;
   /** For `sign`, from level 12 on: the exam's `result_index` when the author was shown its `opinions`. An answer that they were not shown opens the task `unread_answer`. */
   seen?: string;
   /** For `sign` of a review, from level 12 on: the text becomes the reviewed exam's report, signed by the reviewer. Give the review's `countersign.index` as it was shown. If the text under review has changed since, the reply is `stale` with the reason `reviewed_text_changed`, and the reviewer still has the review. 0: the text is only an answer to the author. */
   countersigns?: string;
+  /** The `confirmed` of this very text's read-back, once the author has confirmed its questions. Without it, a text that names only the side opposite to the order is stored and not sent. The reply is then `wrong_state` with the reason `side_unconfirmed`, and the reader still has the exam. */
+  confirmed?: string;
+  /** The text was signed while no centre could read it back. It is sent without `confirmed`, and its question opens the task `unconfirmed_side`. */
+  queued?: boolean;
+  /** Left false by clients: the entry node sets it. */
+  side_open?: boolean;
 };
 
 /** The reader's decision on another reader's late report. */
@@ -1650,7 +1660,7 @@ export type TellResult = {
   to?: string;
   /** Without patient data. At most `details`; 128 bytes below level 10. */
   text?: string;
-  /** From level 12 on: the exam's `result_index` as the caller saw it. A newer result still needs its call, and the reply is then `ok` with the reason `newer_result`. 0: the call covers every result, except a further critical finding of the last minute; a reader's call covers only their own marks. */
+  /** From level 12 on: the exam's `result_index` as the caller saw it. A newer result still needs its call, and the reply is then `ok` with the reason `newer_result`. 0: from level 13 on, the results that existed when the task to phone them opened; a reader's call covers only their own marks. */
   seen?: string;
 };
 
@@ -1670,6 +1680,12 @@ export type ReviseReport = {
   revision?: number;
   /** As in ReportText. */
   seen?: string;
+  /** As in ReportText. */
+  confirmed?: string;
+  /** As in ReportText. */
+  queued?: boolean;
+  /** Left false by clients: the entry node sets it. */
+  side_open?: boolean;
 };
 
 export type ReportKind = "" | "preliminary" | "final" | "late" | "addendum" | "correction" | "withdrawal";
@@ -1686,16 +1702,16 @@ export type CloseTask = {
   task?: TaskKind;
   /** How it was done. */
   reason: string;
-  /** As in Accept, for reviewChange, ackChange and `samePatient`. */
+  /** As in Accept, for reviewChange, ackChange and `samePatient`. 0: the revision when the task opened. */
   revision?: number;
   /** For the task `identity`, from level 12 on: the exam takes the identity that its warning names. Otherwise it keeps its patient. */
   same_patient?: boolean;
-  /** For `unread_answer`: the exam's `result_index` as it was shown. A newer answer keeps its task. 0: all. For `critical_result`: as in TellResult. */
+  /** For `unread_answer`: the exam's `result_index` as it was shown. A newer answer keeps its task. 0: from level 13 on, the answers that existed when the task opened. For `critical_result`, and from level 13 on for `call_hospital` and `phone_preliminary`: as in TellResult. For a task that has a `newest_item`: at least that value, or the command is refused with `task_has_new_item`. Closing `call_technologist` is a RecordCall without `through`. */
   seen?: string;
 };
 
 /** Something that a person must do about an exam. */
-export type TaskKind = "" | "call_technologist" | "find_patient" | "call_reader" | "critical_result" | "undelivered" | "call_hospital" | "images_after_report" | "new_report" | "hand_over" | "identity" | "review_change" | "ack_change" | "urgency_asked" | "phone_hospital" | "settle_late" | "study_identity" | "study_offered" | "study_gone" | "unread_message" | "phone_preliminary" | "review_local" | "local_conflict" | "refused_message" | "order_awaited" | "phoned_before" | "stale_exam" | "images_stalled" | "unapproved_scan" | "unsent_revision" | "wrong_chart" | "ai_result" | "unread_answer";
+export type TaskKind = "" | "call_technologist" | "find_patient" | "call_reader" | "critical_result" | "undelivered" | "call_hospital" | "images_after_report" | "new_report" | "hand_over" | "identity" | "review_change" | "ack_change" | "urgency_asked" | "phone_hospital" | "settle_late" | "study_identity" | "study_offered" | "study_gone" | "unread_message" | "phone_preliminary" | "review_local" | "local_conflict" | "refused_message" | "order_awaited" | "phoned_before" | "stale_exam" | "images_stalled" | "unapproved_scan" | "unsent_revision" | "wrong_chart" | "ai_result" | "unread_answer" | "unconfirmed_side";
 
 /** Links an order to an exam that was requested by phone. Later messages about the order then apply to this exam. If the order has become an exam of its own, that exam is merged into this one unless it already has a protocol. */
 export type LinkOrder = {
@@ -1808,7 +1824,7 @@ export type AckChange = {
   side?: Side;
   /** As in ExamCard; at most `details`. */
   procedure?: string;
-  /** As in Accept. */
+  /** As in Accept. 0: the revision after the oldest unacknowledged change, or that of the reader's offer. */
   revision?: number;
 };
 
@@ -1902,7 +1918,7 @@ export type PostMessage = {
 /** From level 9 on: marks the exam's messages to the sender's role as read. */
 export type ReadMessages = {
   exam: ExamNumber;
-  /** The id of the newest message that was shown. 0: all. */
+  /** The id of the newest message that was shown. 0: from level 13 on, only the oldest unread one, unless another was unread when it came. If one is left, the reply is `ok` with the reason `newer_item`. */
   through?: string;
 };
 
@@ -2005,7 +2021,7 @@ export type ClearRefusedOrders = {
   hospital?: DirectoryName;
   /** 0: any. */
   subject?: string;
-  /** Refusals after this log index stay. */
+  /** Refusals after this log index stay. Required of a person from level 13 on. */
   through?: string;
 };
 
@@ -2045,7 +2061,7 @@ export type AckReport = {
 /** From level 12 on: the sender has seen the exam's instructions to their role. */
 export type AckInstructions = {
   exam: ExamRef;
-  /** The number of the newest instruction that was shown. 0: all. 1: none, since numbers start at 2. */
+  /** The number of the newest instruction that was shown. 1: none, since numbers start at 2. 0: from level 13 on, only the oldest pending one, unless another was pending when it was issued. If one is left, the reply is `ok` with the reason `newer_item`. */
   through?: number;
   /** They were displayed, and the person has confirmed nothing. This is not enough for a withdrawn injection, or for a hold after the protocol. */
   only_opened?: boolean;
@@ -2068,6 +2084,13 @@ export type DeferWait = {
   /** At most 30 for a p0 or a critical result, 60 for a p1, 240 for a p2 and 1440 for a p3. */
   minutes?: number;
   reason: string;
+};
+
+/** A report that was written for another patient, side or procedure still holds for the current order, and is sent for it. An autonomous radiologist can confirm any change, and a regulator that of the patient. */
+export type ConfirmReport = {
+  exam: ExamNumber;
+  /** The exam's `revision` as it was shown. Required. */
+  revision?: number;
 };
 
 export type AuditRecord = {
@@ -2141,7 +2164,7 @@ export type Exam = {
     reader?: number;
     duty_head?: number;
   };
-  /** The newest report text misses a change of side, procedure or modality. */
+  /** The report was written for another patient, side or procedure. */
   outdated_report?: boolean;
   /** Grows with each change that must be reviewed. Repeat it in `accept`, `revise_protocol`, `ack_change` and `close_task`. */
   revision?: number;
@@ -2300,6 +2323,8 @@ export type Task = {
   twins?: Array<ExamNumber>;
   /** No number or full identity links it to those exams, so it needs no alarm. */
   only_similar?: boolean;
+  /** Set once the task has got a second item, such as more images. To close it, send it back as `seen`. */
+  newest_item?: LogIndex;
 };
 
 /** One thing to say on the phone. */
@@ -2542,7 +2567,7 @@ export type Report = {
   text?: string;
   /** If false, the text is stored as received, and invalid bytes are shown as U+FFFD. */
   is_utf8?: boolean;
-  /** Its author did not know of a change of side, procedure or modality. */
+  /** It was written for another patient, side or procedure, and is not sent. A hospital's user gets a notice in place of its text. */
   misses_change?: boolean;
   /** A `late` text that the room did not send: the request had changed, or its author is supervised. Unless it is `settled`, its author can send it again after the review. */
   held?: boolean;
@@ -2568,6 +2593,16 @@ export type Report = {
   draft?: string;
   /** What the reviewer has changed. */
   draft_changes?: Array<ReportChange>;
+  /** The number of images that it was written for, if more have arrived since. */
+  images_read?: number;
+  /** With `misses_change`: the procedure that it was written for, if that is recorded. */
+  written_for?: string;
+  /** With `misses_change`: what has changed since, such as `side` or `patient`. */
+  outdated_by?: Array<string>;
+  /** If the side has changed: the one that it was written for. */
+  written_side?: Side;
+  /** Of the first version: the passages of preliminary reports that it does not repeat. What a reviewer has changed is in `draft` instead. */
+  dropped_passages?: Array<ReportChange>;
 };
 
 export type ReportPart = {
@@ -2613,7 +2648,7 @@ export type Delivery = {
   detail: string;
   preliminary?: boolean;
   /** An older node omits it. */
-  kind?: "report" | "ending" | "preliminary" | "protocol" | "not_cancelled" | "chart_withdrawal";
+  kind?: "report" | "ending" | "preliminary" | "protocol" | "not_cancelled" | "chart_withdrawal" | "recall";
   /** It has `failed`, and is still being sent. */
   retrying?: boolean;
   /** The patient number that it went under; only in an exam. */
@@ -2661,7 +2696,7 @@ export type Action = {
 };
 
 /** A command, or one use of a command that has several. */
-export type ActionName = "accept" | "accept_offer" | "ack_change" | "ack_critical" | "ack_protocol" | "acquisition_complete" | "acquisition_partial" | "acquisition_started" | "adopt_late" | "ask_cancel" | "ask_info" | "ask_read" | "bypass" | "cancel" | "claim" | "close_task" | "decline_offer" | "direct" | "give" | "grant_cancel" | "hold" | "images_progress" | "join_exams" | "keep" | "keep_late" | "link_order" | "link_study" | "other_patient" | "pin" | "post_message" | "preliminary" | "provide_info" | "read_here" | "read_messages" | "record_dose" | "refuse" | "refuse_cancel" | "release" | "release_claim" | "reopen" | "resend_report" | "resume" | "revise_protocol" | "revise_report" | "set_urgency" | "sign" | "suspend" | "take_over" | "tell_result" | "unlink_study" | "unpin" | "want_images" | "ack_instructions" | "defer_wait" | "record_call" | "same_patient";
+export type ActionName = "accept" | "accept_offer" | "ack_change" | "ack_critical" | "ack_protocol" | "acquisition_complete" | "acquisition_partial" | "acquisition_started" | "adopt_late" | "ask_cancel" | "ask_info" | "ask_read" | "bypass" | "cancel" | "claim" | "close_task" | "decline_offer" | "direct" | "give" | "grant_cancel" | "hold" | "images_progress" | "join_exams" | "keep" | "keep_late" | "link_order" | "link_study" | "other_patient" | "pin" | "post_message" | "preliminary" | "provide_info" | "read_here" | "read_messages" | "record_dose" | "refuse" | "refuse_cancel" | "release" | "release_claim" | "reopen" | "resend_report" | "resume" | "revise_protocol" | "revise_report" | "set_urgency" | "sign" | "suspend" | "take_over" | "tell_result" | "unlink_study" | "unpin" | "want_images" | "ack_instructions" | "defer_wait" | "record_call" | "same_patient" | "confirm_report";
 
 /** A value that the user supplies. */
 export type ActionField = {
@@ -2780,6 +2815,8 @@ export type RegionText = {
   at: Timestamp;
   text: string;
   critical: string;
+  /** It was written for another patient, side or procedure, and is left out of the report. */
+  misses_change?: boolean;
 };
 
 /** Something that ends soon or has ended, and that nothing replaces. */
@@ -2856,7 +2893,7 @@ export type DeliveryIncident = {
   detail: string;
   preliminary?: boolean;
   /** An older node omits it. */
-  kind?: "report" | "ending" | "preliminary" | "protocol" | "not_cancelled" | "chart_withdrawal";
+  kind?: "report" | "ending" | "preliminary" | "protocol" | "not_cancelled" | "chart_withdrawal" | "recall";
   /** It has `failed`, and is still being sent. */
   retrying?: boolean;
   /** The patient number that it went under; only in an exam. */
@@ -3100,7 +3137,7 @@ export type ExamRow = {
     reader?: number;
     duty_head?: number;
   };
-  /** The newest report text misses a change of side, procedure or modality. */
+  /** The report was written for another patient, side or procedure. */
   outdated_report?: boolean;
   /** Grows with each change that must be reviewed. Repeat it in `accept`, `revise_protocol`, `ack_change` and `close_task`. */
   revision?: number;

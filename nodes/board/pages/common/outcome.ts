@@ -43,6 +43,7 @@ const eventOf: Record<string, EventKind | undefined> = {
   cancel: 'ExamCancelled',
   claim: 'RegulationClaimed',
   close_task: 'TaskClosed',
+  confirm_report: 'ReportConfirmed',
   decline_offer: 'ReadDeclined',
   defer_wait: 'WaitDeferred',
   direct: 'ExamDirected',

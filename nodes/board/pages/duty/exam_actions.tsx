@@ -3,7 +3,7 @@
 import {useState} from 'react';
 
 import {openAction, type ActionHost, type Target} from '../actions/action_dialog';
-import {actionLabel, actionOf} from '../actions/actions';
+import {actionLabel, actionOf, leftOpen, taskClosing} from '../actions/actions';
 import {reasonField} from '../actions/form_dialog';
 import type {Action, ActionName} from '../common/api_types';
 import {useKeys} from '../common/keys';
@@ -129,9 +129,8 @@ export function openTaskClosing(view: DutyView, row: Row, {task}: Task) {
     fields: [reasonField()],
     confirm,
     run: async ({reason}) => {
-      const shown = {revision: row.revision, seen: row.result_index};
-      const {why, isRecovered} = await now.send('close_task', {exam: row.exam, task, reason, ...shown});
-      if (why === 'newer_result') throw new Error(tr('form_newer_result'));
+      const {why, isRecovered} = await now.send('close_task', taskClosing(row, task, reason));
+      if (leftOpen({why})) throw new Error(leftOpen({why}));
       // A room below level 11 only closes the task.
       const isRestarted = isRecovered || why === 'reading_continues'; // a recovered answer has no reason
       if (task === 'new_report' && !isRestarted) throw new Error(tr('duty_not_restarted'));

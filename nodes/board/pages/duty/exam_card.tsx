@@ -34,6 +34,7 @@ const earlyRemedies: Record<string, ActionName[]> = {
   cancellation: ['refuse_cancel', 'grant_cancel'],
   undelivered: ['resend_report'],
   urgency_asked: ['set_urgency'],
+  ack_change: ['confirm_report'],
   hand_over: ['keep', 'give'],
 };
 /** They end a wait, but only after a call has shown that nothing else will. */
@@ -165,6 +166,7 @@ function Bypass({view, number}: ViewProps & {number: string}) {
 function Closing({view, row, cause, isMain}: CauseProps & {isMain?: boolean}) {
   const {name, task} = cause;
   if (!task || selfClosing.includes(name) || callOf(row, cause)) return null;
+  if (name === 'ack_change' && row.outdated_report) return null; // it ends with the report's suspension
   if (!view.heads && task.owner !== view.role) return null;
   return (
     <Button

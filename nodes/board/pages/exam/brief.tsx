@@ -17,6 +17,8 @@ import {ExamNotes, NewTexts, reasonText} from './history';
 import {Studies} from './images';
 import {UnreadAnswers} from './opinions';
 import {ChangedValues, IdentityWarnings} from './order';
+import {OutdatedTexts} from './outdated_texts';
+import {reportsInForce} from './reports_in_force';
 import {ReportText} from './report_text';
 import {examName} from './wording';
 
@@ -32,16 +34,6 @@ addTexts({
 /** The notes of one kind of event, oldest first. Support sees no notes. */
 const notesOf = (exam: Exam, event: string) => (exam.notes ?? []).filter((one) => one.event === event);
 
-/**
- * The texts that make up the current report: the last whole one and its addenda, oldest first. A
- * withdrawal stands alone.
- */
-export function reportsInForce(exam: Exam) {
-  const sent = (exam.reports ?? []).filter((one) => one.kind !== 'late');
-  const lastWhole = sent.map((one) => one.kind !== 'addendum').lastIndexOf(true);
-  return sent.slice(Math.max(lastWhole, 0));
-}
-
 /** The kind of a text, as its hospital received it. */
 export const reportLabel = (report: Report) => tr('report_' + (report.standing ?? report.kind));
 
@@ -52,11 +44,19 @@ export function ReportLabel({report}: {report: Report}) {
   return report.standing ? <b className="warn">{reportLabel(report)}</b> : <>{reportLabel(report)}</>;
 }
 
-export function MissedChange({report}: {report?: Report}) {
-  if (!report?.misses_change) return null;
+/** That a text is for another order, or does not cover the later images. */
+export function ReportWarnings({report}: {report?: Report}) {
+  if (report?.misses_change) {
+    return (
+      <p className="bad" data-region="missed-change">
+        <b>{tr('code_misses_change')}</b>
+      </p>
+    );
+  }
+  if (!report?.images_read) return null;
   return (
-    <p className="bad" data-region="missed-change">
-      <b>{tr('code_misses_change')}</b>
+    <p className="warn" data-region="images-read">
+      <b>{tr('report_images_read', report.images_read)}</b>
     </p>
   );
 }
@@ -72,7 +72,7 @@ export function ReportTexts({reports, regions}: Pick<Exam, 'reports' | 'regions'
             {[authorsOf(one), dayAndTime(one.at)].map((part) => part && ` · ${part}`)}
             {one.critical && <span className="bad">{' ' + criticalText(one.critical)}</span>}
           </p>
-          <MissedChange report={one} />
+          <ReportWarnings report={one} />
           <ReportText report={one} regions={regions} />
         </div>
       ))}
@@ -203,7 +203,13 @@ const reasons: Record<string, ComponentType<{exam: Exam}>> = {
   wrong_chart: ({exam}) => <Deliveries rows={exam.deliveries.filter((one) => one.state !== 'acked')} />,
   ai_result: Findings,
   unread_answer: UnreadAnswers,
-  ack_change: ChangedValues,
+  ack_change: ({exam}) => (
+    <>
+      <ChangedValues exam={exam} />
+      <OutdatedTexts exam={exam} />
+    </>
+  ),
+  unconfirmed_side: ({exam}) => <ReportTexts reports={reportsInForce(exam)} />,
   phoned_before: ({exam}) => <Twins rows={[exam]} />,
   review_local: ExamNotes,
   local_conflict: ExamNotes,

@@ -30,7 +30,7 @@ export function criticalText(code: string) {
   return tr('flag_critical') + (code && code !== criticalCode ? ' · ' + code : '');
 }
 
-function sideText({side}: {side?: string}) {
+export function sideText({side}: {side?: string}) {
   if (!side || !hasText('side_' + side)) return '';
   return side === 'both' ? tr('side_both') : tr('exam_side', tr('side_' + side));
 }

@@ -1,8 +1,8 @@
 // What happened to an exam since its request: changes to acknowledge, questions and notes.
 
-import {useState} from 'react';
+import {useState, type ReactNode} from 'react';
 
-import {actionOf, commandFields, offers} from '../actions/actions';
+import {actionOf, commandFields, offers, taskClosing} from '../actions/actions';
 import {AskText, reasonBytes} from '../actions/form_dialog';
 import {eventLabel, hasText, language, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
@@ -102,27 +102,34 @@ export function AckChange({exam, link, onDone}: AckChangeProps) {
   );
 }
 
-/** An AI result that the author of the report has not seen. */
-export function LateResult({exam, link, onDone}: AckChangeProps & {exam: Exam | null}) {
+type DoubtProps = AckChangeProps & {exam: Exam | null};
+
+interface ReportCheckProps extends DoubtProps {
+  task: string;
+  region: string;
+  /** Of the button that closes the task. */
+  label: string;
+  children: ReactNode;
+}
+
+/** A task that asks the author to check their signed report. */
+function ReportCheck({exam, link, onDone, task, region, label, children}: ReportCheckProps) {
   const [isAsking, setAsking] = useState(false);
-  if (!exam?.tasks.some(({task, owner}) => task === 'ai_result' && owner === 'reader')) return null;
+  if (!exam?.tasks.some((one) => one.task === task && one.owner === 'reader')) return null;
   return (
-    <div className="callout alert" role="alert" data-region="late-result">
-      {tr('task_ai_result')}
-      <Findings exam={exam} />
-      <p>{tr('ai_check_how')}</p>
-      {offers(exam, 'close_task') && <Button label={tr('ai_check')} onClick={() => setAsking(true)} />}
+    <div className="callout alert" role="alert" data-region={region}>
+      {tr('task_' + task)}
+      {children}
+      {offers(exam, 'close_task') && <Button label={label} onClick={() => setAsking(true)} />}
       {isAsking && (
         <AskText
-          title={tr('task_ai_result')}
+          title={tr('task_' + task)}
           label={tr('reason')}
           exam={exam.exam}
-          purpose="close_ai_result"
+          purpose={'close_' + task}
           maxBytes={reasonBytes}
-          confirm={tr('ai_check')}
-          onConfirm={(reason) =>
-            command('close_task', link.role, {exam: exam.exam, task: 'ai_result', reason})
-          }
+          confirm={label}
+          onConfirm={(reason) => command('close_task', link.role, taskClosing(exam, task, reason))}
           onClose={() => {
             setAsking(false);
             onDone?.();
@@ -130,6 +137,34 @@ export function LateResult({exam, link, onDone}: AckChangeProps & {exam: Exam | 
         />
       )}
     </div>
+  );
+}
+
+/** An AI result that the author of the report has not seen. */
+export function LateResult(props: DoubtProps) {
+  return (
+    <ReportCheck {...props} task="ai_result" region="late-result" label={tr('ai_check')}>
+      {props.exam && <Findings exam={props.exam} />}
+      <p>{tr('ai_check_how')}</p>
+    </ReportCheck>
+  );
+}
+
+/** A text that names only the other side was sent without its read-back. */
+export function UnconfirmedSide(props: DoubtProps) {
+  return (
+    <ReportCheck {...props} task="unconfirmed_side" region="unconfirmed-side" label={tr('side_check')}>
+      <p>{tr('side_check_how')}</p>
+    </ReportCheck>
+  );
+}
+
+/** Until this task is closed, the hospital is told that the report does not cover the later images. */
+export function LateImages(props: DoubtProps) {
+  return (
+    <ReportCheck {...props} task="images_after_report" region="late-images" label={tr('late_images_check')}>
+      <p>{tr('late_images_how')}</p>
+    </ReportCheck>
   );
 }
 

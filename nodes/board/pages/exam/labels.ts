@@ -103,8 +103,12 @@ addTexts({
     'The hospital does NOT have this text. It awaits a reviewer; phone an urgent result now.',
   ],
   unsent_reviewed: [
-    'L’hôpital n’a PAS ce texte. Si vous le modifiez, il devra être relu. Relecture de {0} :',
-    'The hospital does NOT have this text. If you change it, it needs another review. Review by {0}:',
+    'L’hôpital n’a PAS ce texte. Il ne partira que contresigné : le renvoyer demande une nouvelle relecture. Réponse de {0} :',
+    'The hospital does NOT have this text. It is sent only once countersigned: sending it again asks for another review. Answer from {0}:',
+  ],
+  unsent_withdrawal: [
+    'Le compte rendu n’est PAS RETIRÉ : {0} le demande, mais un senior l’a signé. Ce senior ou le chef de garde doit le retirer ; appelez-les tout de suite.',
+    'The report is NOT WITHDRAWN: {0} asks for that, but a senior has signed it. That senior or the duty head must withdraw it; phone them now.',
   ],
   unsent_resend: ['Renvoyer ce texte', 'Send this text again'],
   unsent_drop: ['Renoncer à l’envoi', 'Give up sending'],
@@ -125,6 +129,20 @@ addTexts({
   opinion_none: ['Pas de réponse pour l’instant ({0})', 'No answer yet ({0})'],
   opinion_ended: ['Sans réponse ({0})', 'Not answered ({0})'],
   report_withdrawn: ['Texte retiré : ne pas en tenir compte', 'Withdrawn text: do not rely on it'],
+  report_images_read: [
+    'NE COUVRE PAS les images reçues ensuite : ce texte a été rédigé sur {0} images.',
+    'DOES NOT COVER the images that arrived later: this text was written for {0} images.',
+  ],
+  side_check_how: [
+    'Ce texte est parti sans relecture, pendant une panne. S’il se trompe de côté, rectifiez-le et appelez l’hôpital.',
+    'This text was sent without a read-back, during an outage. If its side is wrong, correct it and phone the hospital.',
+  ],
+  side_check: ['Le côté du texte est le bon', 'The side in the text is right'],
+  late_images_how: [
+    'Relisez les images. Si elles changent le résultat, complétez ou rectifiez le compte rendu. Confirmez ensuite ici.',
+    'Look at the images again. If they change the result, add to the report or correct it. Then confirm here.',
+  ],
+  late_images_check: ['Mon compte rendu vaut pour ces images', 'My report holds for these images'],
   report_replaced: ['remplacé', 'replaced'],
   delivery_to: ['{0} à {1}', '{0} to {1}'],
   delivery_patient: ['patient {0}', 'patient no. {0}'],

@@ -1,6 +1,6 @@
 // The other readings of an exam: reviews, opinions and regions, each with its question and answer.
 
-import {offers} from '../actions/actions';
+import {offers, taskClosing} from '../actions/actions';
 import {addTexts, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {isOneOf} from '../common/states';
@@ -71,12 +71,7 @@ const hasAnswerFor = ({exam, link}: OpinionsProps) =>
 export function NewAnswers({exam, link, onDone}: OpinionsProps & {onDone: () => void}) {
   const [state, run] = useAction();
   if (!hasAnswerFor({exam, link})) return null;
-  const fields = {
-    exam: exam.exam,
-    task: 'unread_answer',
-    reason: tr('opinion_read'),
-    seen: exam.result_index,
-  };
+  const fields = taskClosing(exam, 'unread_answer', tr('opinion_read'));
   const mayClose = offers(exam, 'close_task') && exam.tasks.some(({task}) => task === fields.task);
   const close = () => run(() => command('close_task', link.role, fields).then(onDone));
   return (

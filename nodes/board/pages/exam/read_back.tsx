@@ -3,10 +3,10 @@
 
 import {useEffect, useMemo, useRef, useState} from 'react';
 
-import type {ReadBack as Decoded} from '../common/api_types';
+import type {ReadBack as Decoded, ReportText} from '../common/api_types';
 import {submitKey, useKeys} from '../common/keys';
 import {addTexts, placeName, tr} from '../common/labels';
-import {call, command, type Link} from '../common/link';
+import {call, command, type Link, type Refused} from '../common/link';
 import {useExam} from '../common/queries';
 import type {Card, Exam} from '../common/types';
 import {Button, Check, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
@@ -27,6 +27,7 @@ addTexts({
   back_title: ['Relecture avant signature', 'Read back before signing'],
   sign_now: ['Signer et envoyer', 'Sign and send'],
   countersign_now: ['Contresigner et envoyer', 'Countersign and send'],
+  confirmation_now: ['Confirmer et envoyer', 'Confirm and send'],
   preliminary_now: ['Envoyer en préliminaire', 'Send as preliminary'],
   is_critical: [
     'Résultat critique : l’hôpital doit en accuser réception',
@@ -48,6 +49,10 @@ addTexts({
   confirm_changed: [
     'L’hôpital a modifié cet examen. Mon texte en tient compte.',
     'The hospital has changed this exam. My text takes that into account.',
+  ],
+  confirm_not_checked: [
+    'Aucun centre ne répond : ce texte n’a PAS ÉTÉ VÉRIFIÉ. J’ai contrôlé le patient et le côté, et je téléphone le résultat.',
+    'No centre answers: this text was NOT CHECKED. I have checked the patient and the side, and will phone the result.',
   ],
   confirm_other_version: [
     'La version écrite dans un autre onglet n’est pas dans ce texte. Je signe sans elle.',
@@ -81,6 +86,14 @@ addTexts({
     'Ce texte part tout de suite à l’hôpital ({0}), sous votre nom, dans le compte rendu de {1}.',
     'This text goes to {0} at once, under your name, in the report of {1}.',
   ],
+  goes_confirmation: [
+    'Ce texte a été rédigé pour une AUTRE DEMANDE. Il part tel quel à l’hôpital ({0}), pour le patient, l’examen et le côté ci-dessus.',
+    'This text was written for ANOTHER ORDER. It goes to {0} unchanged, for the patient, procedure and side above.',
+  ],
+  back_approves_nothing: [
+    'Cette réponse NE VALIDE PAS le texte de l’auteur : seule une contresignature le rend définitif.',
+    'This answer DOES NOT APPROVE the author’s text: only a countersignature makes it final.',
+  ],
   back_critical_answer: [
     'Marquée critique, elle s’affiche aussi tout de suite à l’hôpital.',
     'Because it is marked critical, the hospital is also shown it at once.',
@@ -99,7 +112,7 @@ export function isOpinion(exam: Card | Exam, kind: string) {
   return (
     !!exam.parent &&
     exam.purpose !== 'replacement' &&
-    !['countersign', 'region', 'preliminary'].includes(kind)
+    !['countersign', 'region', 'preliminary', 'confirmation'].includes(kind)
   );
 }
 
@@ -111,14 +124,19 @@ function destination(exam: Card | Exam, kind: string) {
   return tr('goes_' + labelKey, placeName(exam.establishment), exam.parent || '');
 }
 
+/** With these codes, no centre can read a text back. */
+const outageCodes = ['unreachable', 'no_leader', 'timeout', 'stopping', 'disk_stalled'];
+
+type Decoding = {decoded?: Decoded; error?: string; isUnavailable?: boolean};
+
 /** The board's read-back of a text, asked again when `basis` changes. */
-function useDecoded(props: ReadBackProps, basis: string): {decoded?: Decoded; error?: string} {
+function useDecoded(props: ReadBackProps, basis: string): Decoding {
   const {exam, text, kind, templates} = props;
   const question = useMemo(
     () => ({text, kind: kind === 'region' ? 'final' : kind, templates}),
     [exam.exam, basis, text],
   );
-  const [reply, setReply] = useState<{question?: object; decoded?: Decoded; error?: string}>({});
+  const [reply, setReply] = useState<Decoding & {question?: object}>({});
   useEffect(() => {
     let timer = 0;
     let isWanted = true;
@@ -127,7 +145,8 @@ function useDecoded(props: ReadBackProps, basis: string): {decoded?: Decoded; er
         (decoded) => isWanted && setReply({question, decoded}),
         (error) => {
           if (!isWanted) return;
-          setReply({question, error: error.message || tr('unreachable')});
+          const isUnavailable = outageCodes.includes(error.code);
+          setReply({question, error: error.message || tr('unreachable'), isUnavailable});
           if (error.code !== 'bad_value') timer = window.setTimeout(ask, 1000);
         },
       );
@@ -176,12 +195,15 @@ function TextToSign({text}: {text: string}) {
 }
 
 /** The command's fields that the read-back decides. */
-export type Confirmed = {critical: string; revision?: number; seen?: number};
+export type Confirmed = Pick<ReportText, 'revision' | 'confirmed' | 'queued'> & {
+  critical: string;
+  seen?: number;
+};
 
 interface ReadBackProps {
   exam: Card | Exam;
   link: Link;
-  /** final, late, preliminary, region, countersign, addendum or correction */
+  /** final, late, preliminary, region, countersign, addendum, correction or confirmation */
   kind: string;
   /** as typed; it does not change while the dialog is open */
   text: string;
@@ -197,7 +219,7 @@ interface ReadBackProps {
   hasOtherVersion?: boolean;
   /** the reader has not reloaded the viewer since the images changed */
   hasImageChange?: boolean;
-  /** another reader's text, which is adopted as it is */
+  /** a signed text, which is adopted or confirmed as it is */
   isSigned?: boolean;
   onSend: (confirmed: Confirmed, dropsCritical: boolean) => Promise<unknown>;
   onClose: () => void;
@@ -210,8 +232,11 @@ export function ReadBack(props: ReadBackProps) {
   const unread = unreadFor('reader', details?.messages ?? []).pop()?.message;
   const answers = (exam as Exam).opinions?.filter((one) => one.unread_by).length || 0;
   const isScanning = !!exam.flags?.includes('in_progress');
-  const basis = [exam.side, exam.modality, exam.revision, isScanning, unread, answers].join();
-  const {decoded, error} = useDecoded(props, basis);
+  const [sideRefusals, setSideRefusals] = useState(0);
+  const basis = [exam.side, exam.modality, exam.revision, isScanning, unread, answers, sideRefusals].join();
+  const {decoded, error, isUnavailable} = useDecoded(props, basis);
+  // The room sends such a text without its read-back, and opens a task if it contradicts the side.
+  const isQueued = !!isUnavailable && !props.isSigned;
   // A correction, or a text that is sent again, keeps its critical mark until the author changes it.
   const isSupervised = details?.opinions?.some((one) => one.purpose === 'supervision');
   const stored = details?.reports.filter((one) => (one.held || isSupervised) && one.text === text).pop();
@@ -239,13 +264,14 @@ export function ReadBack(props: ReadBackProps) {
   const isUnseen = (exam.revision ?? 0) > Math.max(begun, ackedRevisions.get(exam.exam) ?? 0);
   const warnings: string[] = [
     ...(decoded?.warnings ?? []).filter((one) => one !== 'critical_lost' || !isCritical),
+    ...(isQueued ? ['not_checked'] : []),
     ...(props.hasImageChange ? ['images_changed'] : []),
     ...((isUnseen || (isChanged && details)) && !needsAck(details) ? ['changed'] : []),
     ...(viewed && !props.isSigned ? ['other_viewer'] : []),
     ...(props.hasOtherVersion ? ['other_version'] : []),
   ];
   const isReady =
-    !!decoded &&
+    (!!decoded || isQueued) &&
     !(isChanged && (!details || needsAck(details))) &&
     warnings.every((one) => confirmed.includes(one)) &&
     !(isCritical && excessBytes(code, criticalBytes));
@@ -267,10 +293,19 @@ export function ReadBack(props: ReadBackProps) {
       critical: isCritical ? code.trim() || criticalCode : '',
       revision: exam.revision,
       seen: decoded?.seen,
+      confirmed: decoded?.confirmed,
+      queued: isQueued || undefined,
     };
-    run(() => props.onSend(fields, warnings.includes('critical_lost'))).then((isSent) => isSent || again());
+    const askAgain = (refusal: Refused) => {
+      if (refusal.body?.why === 'side_unconfirmed') setSideRefusals((count) => count + 1);
+      again();
+      throw refusal;
+    };
+    run(() => props.onSend(fields, warnings.includes('critical_lost')).catch(askAgain));
   };
-  const sendLabel = tr(['preliminary', 'countersign'].includes(kind) ? kind + '_now' : 'sign_now');
+  const sendLabel = tr(
+    ['preliminary', 'countersign', 'confirmation'].includes(kind) ? kind + '_now' : 'sign_now',
+  );
   useKeys([{key: submitKey, label: sendLabel, run: send}]);
   // Beside the button, and not under a text that may be longer than the screen.
   const checks = (
@@ -318,7 +353,7 @@ export function ReadBack(props: ReadBackProps) {
   const goesPreliminary =
     kind !== 'preliminary' && !isOpinion(exam, kind) && !!preliminaryWarning(link.state, exam);
   // An opinion is read on the board, as it was typed.
-  const shown = decoded && (isOpinion(exam, kind) ? text : decoded.text);
+  const shown = decoded && !isOpinion(exam, kind) ? decoded.text : text;
   return (
     <Dialog
       title={tr('back_title')}
@@ -335,14 +370,15 @@ export function ReadBack(props: ReadBackProps) {
       {details && !props.isSigned && <AlreadyReported exam={details} />}
       {goesPreliminary && <PreliminaryWarning exam={exam} link={link} />}
       {!(goesPreliminary && kind === 'final') && (
-        <p className={['late', 'correction', 'countersign'].includes(kind) ? 'warn' : ''}>
+        <p className={['late', 'correction', 'countersign', 'confirmation'].includes(kind) ? 'warn' : ''}>
           {destination(exam, kind)}
         </p>
       )}
+      {details?.countersign && isOpinion(exam, kind) && <p className="warn">{tr('back_approves_nothing')}</p>}
       {isCritical && isOpinion(exam, kind) && <p className="warn">{tr('back_critical_answer')}</p>}
-      {decoded && shown !== text && <p className="warn">{tr('back_altered')}</p>}
+      {shown !== text && <p className="warn">{tr('back_altered')}</p>}
       <div tabIndex={0} data-first={true}>
-        {decoded ? <TextToSign text={shown ?? ''} /> : error ? <Trouble text={error} /> : tr('loading')}
+        {decoded || isQueued ? <TextToSign text={shown} /> : error ? <Trouble text={error} /> : tr('loading')}
       </div>
     </Dialog>
   );

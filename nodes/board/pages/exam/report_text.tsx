@@ -12,6 +12,14 @@ addTexts({
   ],
   corrected_title: ['Ce qui a changé', 'What has changed'],
   corrected_draft: ['Ce que {0} a changé au texte de {1}', 'What {0} changed in the text by {1}'],
+  corrected_preliminary: [
+    'Ce que {0} a changé au texte de {1}, envoyé en PRÉLIMINAIRE',
+    'What {0} changed in the text by {1}, which was sent as PRELIMINARY',
+  ],
+  corrected_dropped: [
+    'Passages du PRÉLIMINAIRE absents de ce compte rendu',
+    'Passages of the PRELIMINARY report that this one lacks',
+  ],
   corrected_before: ['Avant', 'Before'],
   corrected_after: ['Après', 'After'],
   corrected_removed: ['Supprimé', 'Removed'],
@@ -77,9 +85,14 @@ export function ReportText({report, regions = []}: {report: Report; regions?: Re
       {leadingParts(parts, regions).map(partOf)}
       <Corrected title={tr('corrected_title')} changes={report.changes} />
       <Corrected
-        title={tr('corrected_draft', report.author, report.drafted_by ?? '')}
+        title={tr(
+          report.kind === 'final' ? 'corrected_preliminary' : 'corrected_draft',
+          report.author,
+          report.drafted_by ?? '',
+        )}
         changes={report.draft_changes}
       />
+      <Corrected title={tr('corrected_dropped')} changes={report.dropped_passages} />
       {parts.filter((one) => !one.leads).map(partOf)}
     </div>
   );

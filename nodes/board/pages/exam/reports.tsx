@@ -8,12 +8,21 @@ import {command, isOwnText} from '../common/link';
 import {dayAndTime} from '../common/time';
 import type {Exam, Report} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
-import {authorsOf, Deliveries, MissedChange, reportLabel} from './brief';
+import {authorsOf, Deliveries, reportLabel, ReportWarnings} from './brief';
 import {criticalText} from './facts';
+import {OutdatedReport} from './outdated_report';
 import {ReportPdfButtons} from './pdf';
 import {ReadBack} from './read_back';
 import {ReportText} from './report_text';
-import {Resend, Revision, revisionKinds, versionsOf, Withdrawal, type ExamProps} from './revision';
+import {
+  HeldWithdrawal,
+  Resend,
+  Revision,
+  revisionKinds,
+  versionsOf,
+  Withdrawal,
+  type ExamProps,
+} from './revision';
 
 /** The later version that ended this one's validity, if any. */
 function successorOf(exam: Exam, report: Report) {
@@ -77,7 +86,7 @@ function OneText({exam, report, reason, children}: OneTextProps) {
         </h3>
         {hasPdf && <ReportPdfButtons exam={exam.exam} version={report.version} reason={reason} />}
       </div>
-      <MissedChange report={report} />
+      <ReportWarnings report={report} />
       {isWithdrawn ? (
         <details>
           <summary className="bad">{tr('report_withdrawn')}</summary>
@@ -90,6 +99,9 @@ function OneText({exam, report, reason, children}: OneTextProps) {
     </article>
   );
 }
+
+const isResendable = (report: Report) =>
+  report.held && !report.settled && report.held_as !== 'withdrawal' && isOwnText(report);
 
 interface TextsProps extends ExamProps {
   isReadOnly?: boolean;
@@ -108,7 +120,7 @@ export function Texts({exam, link, onDone, isReadOnly, reason}: TextsProps) {
         .reverse()
         .map((report) => (
           <OneText key={report.report + report.kind} exam={exam} report={report} reason={reason}>
-            {mayResend && report.held && !report.settled && isOwnText(report) && (
+            {mayResend && isResendable(report) && (
               <Resend exam={exam} link={link} onDone={onDone} held={report} />
             )}
             {maySettle && report.kind === 'late' && !report.settled && !report.held && (
@@ -153,6 +165,8 @@ export function Reports({
           ))}
         </div>
       </div>
+      <HeldWithdrawal exam={exam} />
+      {kind !== 'correction' && <OutdatedReport exam={exam} link={link} onDone={onDone} onRevise={setKind} />}
       {kind && kind !== 'withdrawal' && <Revision key={kind} kind={kind} {...dialog} />}
       <Texts exam={exam} link={link} onDone={onDone} isReadOnly={isReadOnly} reason={reason} />
       <Deliveries rows={exam.deliveries} />

@@ -2,7 +2,7 @@
 
 import {useRef, useState} from 'react';
 
-import {actionOf} from '../actions/actions';
+import {actionOf, taskClosing} from '../actions/actions';
 import {AskText, reasonBytes} from '../actions/form_dialog';
 import {submitKey, useKeys} from '../common/keys';
 import {tr} from '../common/labels';
@@ -104,11 +104,24 @@ export function Resend({exam, link, onDone, held}: ExamProps & {held: Report}) {
           maxBytes={reasonBytes}
           confirm={tr('unsent_drop')}
           onConfirm={(reason) =>
-            command('close_task', link.role, {exam: exam.exam, task: 'unsent_revision', reason}).then(forget)
+            command('close_task', link.role, taskClosing(exam, 'unsent_revision', reason)).then(forget)
           }
           onClose={close}
         />
       )}
+    </div>
+  );
+}
+
+/** A supervised reader's withdrawal of a report that a senior has signed. */
+export function HeldWithdrawal({exam}: {exam: Exam}) {
+  const held = exam.reports.filter((one) => one.held_as === 'withdrawal').pop();
+  const isPending = exam.tasks.some(({task}) => task === 'unsent_revision');
+  if (!held || !isPending || versionsOf(exam).pop()?.kind === 'withdrawal') return null;
+  return (
+    <div className="callout alert" role="alert" data-region="held-withdrawal">
+      {tr('unsent_withdrawal', held.author)}
+      <pre>{held.text}</pre>
     </div>
   );
 }
@@ -176,6 +189,10 @@ export function Revision({exam, link, onDone, kind, onClose}: RevisionProps & {k
 export function Withdrawal({exam, link, onDone, onClose}: RevisionProps) {
   const report = useRef(randomId()).current;
   const kind = 'withdrawal';
+  // The room holds it for a senior, and the exam's view then says so.
+  const unlessHeld = (error: Refused) => {
+    if (error.body?.why !== 'withdrawal_needs_senior') throw error;
+  };
   return (
     <AskText
       title={tr('add_withdrawal')}
@@ -187,7 +204,9 @@ export function Withdrawal({exam, link, onDone, onClose}: RevisionProps) {
       confirm={tr('add_withdrawal')}
       kind="danger"
       onConfirm={(text: string) =>
-        command('revise_report', link.role, {exam: exam.exam, report, kind, text}).then(onDone)
+        command('revise_report', link.role, {exam: exam.exam, report, kind, text})
+          .catch(unlessHeld)
+          .then(onDone)
       }
       patient={patientLine(exam)}
       onClose={onClose}

@@ -17,7 +17,7 @@ import {ackOpened, ackReport, InjectionWarning, Instructions} from '../waits/ins
 import {DueWaits} from '../waits/lines';
 import {ExamFacts, Flags, highlightedNotes} from './facts';
 import {FileTabs} from './file_tabs';
-import {AckChange, ExamNotes, LateResult, Question, reasonText} from './history';
+import {AckChange, ExamNotes, LateImages, LateResult, Question, reasonText, UnconfirmedSide} from './history';
 import {OpenImages} from './images';
 import {NewAnswers, Opinions} from './opinions';
 import {PatientBanner} from './patient_banner';
@@ -118,6 +118,8 @@ export function ExamView({exam, access, link, children, actions, ...mode}: ExamV
         <div className="exam-main">
           <Question exam={exam} />
           <LateResult exam={shown} link={link} onDone={again} />
+          <LateImages exam={shown} link={link} onDone={again} />
+          <UnconfirmedSide exam={shown} link={link} onDone={again} />
           <AckChange exam={shown} link={link} onDone={again} />
           <NewAnswers exam={shown} link={link} onDone={again} />
           {hadPending && instructions}

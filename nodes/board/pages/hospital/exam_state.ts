@@ -79,6 +79,33 @@ export function supersededReport({reports = []}: HospitalExam) {
   return reports.filter((one) => one.replaced).pop();
 }
 
+/** For a copy of the exam that is older than a change of its order. The node would not send these texts. */
+export function withoutOutdatedTexts<T extends HospitalExam>(exam: T): T {
+  const hidden = {
+    misses_change: true,
+    text: '',
+    parts: [],
+    changes: [],
+    draft: '',
+    draft_changes: [],
+    dropped_passages: [],
+  };
+  const {reports, critical_result} = exam;
+  const marks = critical_result?.marks?.map((one) => ({...one, text: '', outdated: true}));
+  return {
+    ...exam,
+    outdated_report: true,
+    reports: reports?.map((one) => (one.kind === 'withdrawal' ? one : {...one, ...hidden})),
+    critical_result: critical_result && {...critical_result, marks},
+  };
+}
+
+/** The details may lag behind their row, as when a request for them has failed. */
+export function withDetails(row: Row, details?: Exam): HospitalExam {
+  const exam = {...row, ...details};
+  return row.outdated_report && !details?.outdated_report ? withoutOutdatedTexts(exam) : exam;
+}
+
 export function isWithdrawn(exam: HospitalExam) {
   return lastReport(exam)?.kind === 'withdrawal';
 }

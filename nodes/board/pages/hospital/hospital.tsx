@@ -16,7 +16,7 @@ import {clock, durationText, dayAndTime} from '../common/time';
 import {Button} from '../design/controls';
 import {Badge, Empty, Panel} from '../design/layout';
 import {Notices} from '../design/notices';
-import {MissedChange, ReportLabel} from '../exam/brief';
+import {ReportWarnings, ReportLabel} from '../exam/brief';
 import {countUnfinished, CutNote, isFinished, type ExamList} from '../exam/lists';
 import {ReportPdfButtons} from '../exam/pdf';
 import {progressText} from '../exam/progress';
@@ -131,7 +131,7 @@ function ReportStatus({exam, isNew}: {exam: HospitalExam; isNew: boolean}) {
         <UnreadBadge row={exam} />
         <small>{joined(report?.author, versions > 1 && tr('hospital_version', versions))}</small>
         <CriticalLine exam={exam} isNamed={false} hasPhone={false} isFolded />
-        <MissedChange report={report} />
+        <ReportWarnings report={report} />
         <SecondQuestion exam={exam} />
       </div>
       {report && !isGone && <ReportPdfButtons exam={exam.exam} isCompact onOpen={() => ackReport(exam)} />}

@@ -23,7 +23,12 @@ addTexts({
   hospital_version: ['{0} versions', '{0} versions'],
   hospital_find: ['Chercher un patient', 'Find a patient'],
   hospital_need_superseded: ['COMPTE RENDU REMPLACÉ', 'REPORT REPLACED'],
-  hospital_need_outdated: ['COMPTE RENDU À VÉRIFIER', 'CHECK THIS REPORT'],
+  hospital_need_outdated: ['COMPTE RENDU SUSPENDU', 'REPORT SUSPENDED'],
+  hospital_need_reviewed: [
+    'COMPTE RENDU MODIFIÉ DEPUIS LE PRÉLIMINAIRE',
+    'REPORT CHANGED SINCE THE PRELIMINARY',
+  ],
+  hospital_need_partial: ['IMAGES NON LUES', 'UNREAD IMAGES'],
   hospital_superseded_how: [
     'Le texte de {0}, reçu pendant la coupure, est remplacé par un autre compte rendu. Comparez-les.',
     'The text by {0}, received during the cut, has been replaced by another report. Compare them.',

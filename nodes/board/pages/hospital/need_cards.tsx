@@ -9,7 +9,8 @@ import {Button, Field, Trouble, useAction} from '../design/controls';
 import type {Tone} from '../design/layout';
 import {DraftStatus} from '../drafts/draft_status';
 import {useDraft} from '../drafts/drafts';
-import {reportsInForce, ReportTexts} from '../exam/brief';
+import {ReportTexts} from '../exam/brief';
+import {reportsInForce} from '../exam/reports_in_force';
 import {reasonText} from '../exam/history';
 import {BeforeCut} from '../local/before_cut';
 import {CriticalLine} from '../waits/critical_line';
@@ -19,7 +20,7 @@ import {joined} from '../worklist/text';
 import {CardHeader} from './columns';
 import {acknowledgeCritical} from './critical';
 import {hasDetails, isHandedOver, lastReport, since, supersededReport, type HospitalExam} from './exam_state';
-import {reportKey, type Need, type NeedKind} from './needs';
+import {changeOf, reportKey, type Need, type NeedKind} from './needs';
 
 interface NeedProps {
   link: Link;
@@ -184,6 +185,8 @@ const cards: Record<NeedKind, {Body: (props: BodyProps) => JSX.Element; tone: To
   outdated: {Body: Superseded, tone: 'bad'},
   question: {Body: Question, tone: 'warn'},
   replaced: {Body: NewText, tone: 'warn'},
+  reviewed: {Body: NewText, tone: 'warn'},
+  partial: {Body: NewText, tone: 'warn'},
   refused: {Body: Ended, tone: 'bad'},
   cancelled: {Body: Ended, tone: 'bad'},
   second: {Body: NewText, tone: 'info'},
@@ -193,10 +196,10 @@ const cards: Record<NeedKind, {Body: (props: BodyProps) => JSX.Element; tone: To
 function NeedCard({onOpen, ...props}: NeedProps & {onOpen: (exam: HospitalExam) => void}) {
   const {exam, kind} = props.need;
   const {Body, tone} = cards[kind];
-  const isCorrected = kind === 'critical' && lastReport(exam)?.kind === 'correction';
+  const change = kind === 'critical' && changeOf(lastReport(exam));
   const title = joined(
     tr('hospital_need_' + (isHandedOver(exam) ? 'given' : kind)),
-    isCorrected && tr('hospital_need_replaced'),
+    change && tr('hospital_need_' + change),
   );
   return (
     <article

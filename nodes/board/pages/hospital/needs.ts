@@ -1,6 +1,7 @@
 // The items that need action at the hospital: critical results, withdrawals, questions, refusals,
 // cancellations and new reports.
 
+import type {EventKind} from '../common/api_types';
 import type {Exam, Report} from '../common/types';
 import {
   isSigned,
@@ -9,6 +10,7 @@ import {
   reportsOf,
   since,
   supersededReport,
+  withoutOutdatedTexts,
   type HospitalExam,
 } from './exam_state';
 
@@ -19,6 +21,8 @@ const kinds = [
   'superseded',
   'outdated',
   'replaced',
+  'reviewed',
+  'partial',
   'question',
   'refused',
   'cancelled',
@@ -41,6 +45,11 @@ export interface Need {
 
 export type IsSeen = (key: string) => boolean;
 
+const countOf = (exam: HospitalExam | undefined, event: EventKind) =>
+  exam?.timeline?.filter((one) => one.event === event).length ?? 0;
+
+const changeCount = (exam?: HospitalExam) => countOf(exam, 'ProcedureChanged');
+
 /** The key of the exam's newest report; empty without a report. */
 export function reportKey(exam: HospitalExam) {
   const report = lastReport(exam);
@@ -48,16 +57,23 @@ export function reportKey(exam: HospitalExam) {
   const suffix = report?.standing === 'sent_preliminary' ? ' preliminary' : '';
   // A split report keeps the id of one author's text while it gains the other regions.
   const extent = exam.regions ? ` ${report?.kind} ${report?.text?.length}` : '';
-  return report ? `${exam.exam} report ${report.report}${suffix}${extent}` : '';
+  // So is a report that no longer covers all images, or that is valid again after a suspension.
+  const images = report?.images_read ? ' partial' : '';
+  const suspensions = exam.outdated_report ? 0 : countOf(exam, 'ReportOutdated');
+  const validity = suspensions > 0 ? ` valid ${suspensions}` : '';
+  return report ? `${exam.exam} report ${report.report}${suffix}${extent}${images}${validity}` : '';
+}
+
+/** Why a report may contradict what the hospital has already read, if it may. */
+export function changeOf(report?: Report) {
+  if (report?.kind === 'correction') return 'replaced';
+  return report?.kind === 'final' && report.draft_changes?.length ? 'reviewed' : undefined;
 }
 
 /** Names a text in any room: an exam's number changes when it leaves a local room. */
 export function textKey(exam: HospitalExam, report?: Report) {
   return `${exam.placer_order} text ${report?.report} ${report?.text?.length} ${!!report?.critical}`;
 }
-
-const changeCount = (exam?: HospitalExam) =>
-  exam?.timeline?.filter((one) => one.event === 'ProcedureChanged').length ?? 0;
 
 /** The newest unsettled finding that is in no report. */
 const unreportedMark = (exam: HospitalExam) =>
@@ -74,12 +90,11 @@ export function cutNeed(found: Exam, exams: HospitalExam[], isSeen: IsSeen): (Ne
   if (!isNewMark && (!newest || newest !== lastReport(found))) return null;
   const key = textKey(found, newest) + (isNewMark ? ' ' + mark.at : '');
   const isCritical = found.flags.includes('critical') || texts.some((one) => one.critical);
-  const plain = newest?.kind === 'correction' ? 'replaced' : 'report';
-  const kind = isWithdrawn(found) && !isNewMark ? 'withdrawn' : isCritical ? 'critical' : plain;
   // The order may have changed on this side of the cut.
-  const isOutdated = changeCount(own) > changeCount(found);
-  const reports = found.reports.map((one) => (isOutdated ? {...one, misses_change: true} : one));
-  return {kind, key, isNoted: isSeen(key), exam: {...found, reports}};
+  const exam = changeCount(own) > changeCount(found) ? withoutOutdatedTexts(found) : found;
+  const plain = exam.outdated_report ? 'outdated' : (changeOf(newest) ?? 'report');
+  const kind = isWithdrawn(found) && !isNewMark ? 'withdrawn' : isCritical ? 'critical' : plain;
+  return {kind, key, isNoted: isSeen(key), exam};
 }
 
 function need(exam: HospitalExam, kind: NeedKind, about: string | number = ''): Need {
@@ -90,7 +105,7 @@ export function questionNeed(exam: HospitalExam) {
   return exam.open_question !== undefined ? need(exam, 'question', exam.answers?.length ?? 0) : null;
 }
 
-/** The newest text ignores a change of the order. Each further change is news again. */
+/** The newest text was written for another order. Each further change is news again. */
 function outdatedNeed(exam: HospitalExam) {
   const report = lastReport(exam);
   return exam.outdated_report ? need(exam, 'outdated', `${report?.report} ${changeCount(exam)}`) : null;
@@ -103,7 +118,7 @@ function newsOf(exam: HospitalExam, user: string): Need | null {
   if (exam.state === 'CANCELLED' && !isOwnCancellation) return need(exam, 'cancelled', since(exam));
   const report = lastReport(exam);
   if (!report || !(isSigned(exam) || report.kind === 'preliminary')) return null;
-  const kind = exam.parent ? 'second' : report.kind === 'correction' ? 'replaced' : 'report';
+  const kind = exam.parent ? 'second' : (changeOf(report) ?? (report.images_read ? 'partial' : 'report'));
   return {kind, key: reportKey(exam), exam};
 }
 

@@ -12,7 +12,7 @@ import {countOf, isFinished, useExamList, type ExamList} from '../exam/lists';
 import {isFromSharedCopy, worksAlone} from '../local/mode';
 import {withSharedRows} from '../local/shared_rows';
 import {newestInstruction} from '../waits/causes';
-import type {HospitalExam} from './exam_state';
+import {withDetails, type HospitalExam} from './exam_state';
 
 const statesToAct: ExamState[] = ['NEEDS_INFO', 'PROTOCOLLED', 'ACQUIRING', 'VALIDATED', 'DELIVERED'];
 
@@ -32,6 +32,8 @@ const versionOf = (row: Row) =>
     row.urgency,
     row.flags,
     row.side,
+    row.revision,
+    row.outdated_report,
     row.tasks.length,
     row.unread,
     row.result_index,
@@ -97,8 +99,7 @@ export function useExams(link: Link, hospital: string): [HospitalExam[], ExamLis
   const exams = useMemo(
     () =>
       rows.map((row) => ({
-        ...row,
-        ...details[row.exam],
+        ...withDetails(row, details[row.exam]),
         ...(isFromSharedCopy(state, row) && {isBeforeCut: true, actions: actionsOf(row, ['read_here'])}),
       })),
     [rows, details, state.majority, worksAlone(state)],

@@ -16,8 +16,8 @@ addTexts({
   ],
   counter_answer: ['Répondre à l’auteur', 'Answer the author'],
   counter_answer_how: [
-    'Votre réponse ne devient pas le compte rendu : {0} devra signer de nouveau. Pour contresigner, effacez-la.',
-    'Your answer does not become the report: {0} will have to sign again. To countersign, delete it.',
+    'Votre réponse NE VALIDE RIEN : {0} la lira, et son texte devra être relu de nouveau. Pour le valider, effacez-la et contresignez.',
+    'Your answer APPROVES NOTHING: {0} will read it, and their text will need another review. To approve the text, delete your answer and countersign.',
   ],
   counter_back: ['Contresigner plutôt', 'Countersign instead'],
   counter_changed: [

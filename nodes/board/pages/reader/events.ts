@@ -16,7 +16,7 @@ const endedByOthers = new Set([
   'ExamHeld',
   'ReadTakenOver',
 ]);
-const needsReader = new Set(['TaskOpened', 'ReportReturned', 'CriticalRaised']);
+const needsReader = new Set(['TaskOpened', 'ReportReturned', 'ReportOutdated', 'CriticalRaised']);
 
 /**
  * Null for most events: the workplace shows the state of the open exam, and the list "to review" that of

@@ -17,9 +17,11 @@ import {Named} from '../design/named';
 import {versionsOf, type Content} from '../drafts/draft_versions';
 import {beingSigned, discardDraft, draftsStored} from '../drafts/drafts';
 import {hasTask} from '../duty/situation';
+import {ExamLine} from '../exam/brief';
 import {Urgency} from '../exam/context';
 import {ExamDialog} from '../exam/dialog';
 import {examText} from '../exam/facts';
+import {outdatedTextsOf} from '../exam/reports_in_force';
 import {worksAlone} from '../local/mode';
 import {SharedWaitingNote} from '../local/shared_waiting';
 import {UnreadBadge} from '../messages/thread';
@@ -149,15 +151,14 @@ function ExamButton({row, onShow}: {row: Row; onShow: Show}) {
     examText(row),
     placeName(row.establishment),
   ];
+  const isUnacked = row.flags.includes('unacked_change');
   return (
     <button type="button" className="button" data-exam={row.exam} onClick={() => onShow(row.exam)}>
       <Named text={label.filter(Boolean).join(' · ')} /> <UnreadBadge row={row} />
-      {row.flags.includes('unacked_change') && (
-        <span className="warn">{' ' + tr('flag_unacked_change')}</span>
-      )}
+      {isUnacked && <span className="warn">{' ' + tr('flag_unacked_change')}</span>}
       {row.flags.includes('read_twice') && <span className="warn">{' ' + tr('flag_read_twice')}</span>}
       {row.tasks
-        .filter(({task, owner}) => owner === 'reader' && task !== 'ack_change')
+        .filter(({task, owner}) => owner === 'reader' && !(task === 'ack_change' && isUnacked))
         .map(({task}) => (
           <span key={task} className="warn">
             {' ' + tr('task_' + task)}
@@ -183,6 +184,8 @@ export function News({news, openExam, onShow}: {news: Row[]; openExam?: string; 
         (row) =>
           row.flags.includes('unacked_change') ||
           row.flags.includes('read_twice') ||
+          hasTask(row, 'ack_change') ||
+          hasTask(row, 'unconfirmed_side') ||
           hasTask(row, 'ai_result') ||
           hasTask(row, 'unread_answer') ||
           hasTask(row, 'unsent_revision') ||
@@ -197,6 +200,20 @@ export function News({news, openExam, onShow}: {news: Row[]; openExam?: string; 
     <Panel title={tr('news')} count={rows.length} region="news">
       <div className="to-review">{buttons}</div>
     </Panel>
+  );
+}
+
+/** Stays until the exam's outdated text has been confirmed, corrected or withdrawn. */
+export function OutdatedAlert({link, number, onShow}: {link: Link; number: string; onShow: Show}) {
+  const [exam, again] = useExam(link, number);
+  usePolling(again);
+  if (!exam || outdatedTextsOf(exam).length === 0) return null;
+  return (
+    <div className="callout alert" role="alert" data-region="outdated-alert" data-exam={number}>
+      <b>{tr(exam.outdated_report ? 'outdated_report' : 'outdated_region')}</b>
+      <ExamLine exam={exam} />
+      <Button label={tr('reader_open', number)} kind="main" isSmall onClick={() => onShow(number)} />
+    </div>
   );
 }
 

@@ -18,13 +18,14 @@ import {useDialogStack} from '../design/dialog_stack';
 import {Named} from '../design/named';
 import {announce, Notices, withdraw} from '../design/notices';
 import {Pinned} from '../design/pinned';
+import {hasTask} from '../duty/situation';
 import {useExamList} from '../exam/lists';
 import {useViewerClosing} from '../exam/viewer_windows';
 import {useConfirmation} from '../worklist/confirmation';
 import {ReaderCall, useCallPause} from './calls';
 import {announcementOf, isEndedByReader, soundOf} from './events';
 import {History} from './history';
-import {Availability, DraftList, News, OwnExam, Waiting} from './lists';
+import {Availability, DraftList, News, OutdatedAlert, OwnExam, Waiting} from './lists';
 import {AsideRequest, Offer} from './offer';
 import {PhrasesDialog, usePhrases} from './phrases';
 import {Reading, type Opened} from './reading';
@@ -129,6 +130,9 @@ export function Reader({me, link}: ScreenProps) {
         onReceived={() => setToCall((all) => all.filter((one) => one !== exam))}
       />
     ));
+  const outdated = news.rows
+    .filter((row) => row.exam !== opened?.exam && (row.outdated_report || hasTask(row, 'ack_change')))
+    .map(({exam}) => <OutdatedAlert key={exam} link={link} number={exam} onShow={show} />);
   const offered = offer && (
     <Offer
       key={'offer ' + offer.exam}
@@ -168,6 +172,7 @@ export function Reader({me, link}: ScreenProps) {
           onSigned={() => finish(opened)}>
           {offDuty && availability}
           {calls}
+          {outdated}
           <News news={news.rows} openExam={opened.exam} onShow={show} />
           <Notices count={2} />
           {confirmation}
@@ -191,6 +196,7 @@ export function Reader({me, link}: ScreenProps) {
           </div>
           <div>
             {calls}
+            {outdated}
             <Notices />
             <News news={news.rows} onShow={show} />
             <SubmittedList me={me} link={link} onOpen={reopen} />

@@ -14,9 +14,10 @@ import {Button} from '../design/controls';
 import {ReportTexts} from '../exam/brief';
 import {ExamFacts, Flags, highlightedNotes, NoteLines} from '../exam/facts';
 import {FileTabs} from '../exam/file_tabs';
-import {AckChange, ExamNotes, LateResult, needsAck, Question} from '../exam/history';
+import {AckChange, ExamNotes, LateResult, needsAck, Question, UnconfirmedSide} from '../exam/history';
 import {OpenImages, useViewerUrl} from '../exam/images';
 import {NewAnswers, Opinions} from '../exam/opinions';
+import {OutdatedReport} from '../exam/outdated_report';
 import {PatientBanner} from '../exam/patient_banner';
 import {Texts} from '../exam/reports';
 import {Deadline} from '../exam/timeline';
@@ -114,7 +115,9 @@ export function Reading(props: ReadingProps) {
           {details && isAssigned && <Overdue host={host} exam={details} />}
           {change && <ImagesChanged exam={details} change={change} onSeen={markSeen} />}
           <LateResult exam={details} link={link} onDone={again} />
+          <UnconfirmedSide exam={details} link={link} onDone={again} />
           <AckChange exam={known} link={link} onDone={again} />
+          {details && <OutdatedReport exam={details} link={link} onDone={again} />}
           {details && isAssigned && <CancelRequest host={host} exam={details} />}
           {details && <NewAnswers exam={details} link={link} onDone={again} />}
           <Question exam={details} />

@@ -1,5 +1,6 @@
 // The task table's question about a call that merely resembles other requests.
 
+import {taskClosing} from '../actions/actions';
 import {AskText, reasonBytes} from '../actions/form_dialog';
 import {tr} from '../common/labels';
 import {command} from '../common/link';
@@ -37,7 +38,7 @@ export function Resemblance({screen, rows, onDone}: ResemblanceProps) {
 export function DismissResemblance({screen, rows, onDone}: ResemblanceProps) {
   const label = tr('reg_other_exam');
   const dismiss = async (reason: string) => {
-    for (const {exam} of rows) await command('close_task', screen.link.role, {exam, task, reason});
+    for (const row of rows) await command('close_task', screen.link.role, taskClosing(row, task, reason));
     onDone();
   };
   const dialog = () => (

@@ -2,6 +2,7 @@
 
 import {useState} from 'react';
 
+import {leftOpen, taskClosing} from '../actions/actions';
 import {AskText, reasonBytes} from '../actions/form_dialog';
 import {useAlarm} from '../common/alarms';
 import {placeName, tr} from '../common/labels';
@@ -84,14 +85,8 @@ export function CloseTask({screen, todo: {row, task}, onDone, label, text, isSma
       confirm={label}
       onClose={screen.closeDialog}
       onConfirm={(reason) =>
-        command('close_task', link.role, {
-          exam: row.exam,
-          task: task.task,
-          reason,
-          revision: row.revision,
-          seen: row.result_index,
-        }).then(({why}) => {
-          if (why === 'newer_result') screen.confirm(tr('reg_notice', row.exam, tr('form_newer_result')));
+        command('close_task', link.role, taskClosing(row, task.task, reason)).then((answer) => {
+          if (leftOpen(answer)) screen.confirm(tr('reg_notice', row.exam, leftOpen(answer)));
           onDone();
         })
       }>
@@ -121,7 +116,14 @@ function UrgencyAnswers(props: TodoProps) {
 
 function ChangeAnswers(props: TodoProps) {
   const {screen, todo, onDone} = props;
-  if (isFinished(todo.row)) return <CloseTask label={tr('reg_change_seen')} {...props} />;
+  if (isFinished(todo.row)) {
+    return (
+      <>
+        <ExamActions screen={screen} exam={todo.row} names={['confirm_report']} onDone={onDone} />
+        <CloseTask label={tr('reg_change_seen')} {...props} />
+      </>
+    );
+  }
   const how = todo.task.only_new_text ? 'reg_read_text_how' : 'reg_keep_protocol_how';
   return (
     <>

@@ -92,6 +92,7 @@ const rowRemedies: ActionName[] = [
   'acquisition_started',
   'acquisition_complete',
   'revise_protocol',
+  'confirm_report',
   'direct',
   'take_over',
   'pin',

@@ -4,11 +4,11 @@ import threading
 from collections.abc import Iterator, Sequence
 from typing import Literal
 
-from .details import Details, Draft, ReadBack, fetch_details, fetch_read_back
-from .errors import AwaitsReview, Changed, Error, Refused, TakenAway
+from .details import Details, Draft, ReadBack, confirmation_of, fetch_details, fetch_read_back
+from .errors import AwaitsReview, Changed, Error, Refused, TakenAway, message_of, refusal_of
 from .link import assignment_of, is_offered, now
-from .outbox import AWAITING, Outbox, Text, message_of
-from .values import Json, Receipt, Request, request_of
+from .outbox import AWAITING, Outbox, Text
+from .values import Json, Receipt, Request, receipt_of, request_of
 
 LOST_CODES = ("stale", "not_holder", "moved", "already_final", "unknown_exam", "erased")
 LOST = "the exam is no longer yours"
@@ -84,22 +84,32 @@ class Assignment:
 
         If the draft has changed, it raises Refused: show the details again."""
         return self._send_text("sign", text, critical, timeout, countersigns=str(draft.index),
-                               **self._seen(confirmed))
+                               **confirmation_of(confirmed, self.request.exam, text))
+
+    def approve(self, draft: Draft, *, confirmed: ReadBack | None = None,
+                timeout: float | None = None) -> Receipt:
+        """Countersigns the draft unchanged, with its critical mark. Only this and countersign() make a
+        supervised reader's text final."""
+        return self.countersign(draft, draft.text, draft.critical, confirmed=confirmed, timeout=timeout)
 
     def sign(self, text: str, critical: str = "", *, confirmed: ReadBack | None = None,
              timeout: float | None = None) -> Receipt:
-        """Signs the final report or, on a review, an answer to its author. The same text twice is signed
-        once. Also raises Changed or AwaitsReview.
+        """Signs the final report or, on a review, an answer to its author, which approves nothing. The same
+        text twice is signed once. Also raises Changed, SideUnconfirmed or AwaitsReview.
 
         critical: names a critical finding in a few words; the hospital must acknowledge it.
-        confirmed: the read-back that the radiologist has confirmed. Without it, a colleague's answer counts
-            as unread and opens a task.
+        confirmed: the read-back of this very text, which the radiologist has confirmed. Without it, a text
+            that names only the other side raises SideUnconfirmed, and a colleague's answer stays unread.
         timeout: then the status is "queued"."""
-        return self._send_text("sign", text, critical, timeout, **self._seen(confirmed))
+        return self._send_text("sign", text, critical, timeout,
+                               **confirmation_of(confirmed, self.request.exam, text))
 
-    def send_preliminary(self, text: str, critical: str = "", *, timeout: float | None = None) -> Receipt:
-        """The assignment stays open. Also raises Changed."""
-        return self._send_text("preliminary", text, critical, timeout)
+    def send_preliminary(self, text: str, critical: str = "", *, confirmed: ReadBack | None = None,
+                         timeout: float | None = None) -> Receipt:
+        """As sign(), but the assignment stays open. Also raises Changed or SideUnconfirmed."""
+        fields = confirmation_of(confirmed, self.request.exam, text)
+        fields.pop("seen", None)  # only a final text settles a colleague's answer
+        return self._send_text("preliminary", text, critical, timeout, **fields)
 
     def wait_for_review(self, timeout: float | None = None) -> bool:
         """Returns true once it is worth signing again or another exam is offered; false after the timeout."""
@@ -130,11 +140,6 @@ class Assignment:
             self._is_due_again |= is_step or is_own
             raise
         self._is_due_again |= is_step and is_own
-
-    def _seen(self, confirmed: ReadBack | None) -> Json:
-        """An older board refuses the key."""
-        seen = confirmed.seen if confirmed and confirmed.exam == self.request.exam else 0
-        return {"seen": str(seen)} if seen else {}
 
     def _card(self) -> Json:
         return self._link.card if self._link.card.get("exam") == self.request.exam else {}
@@ -170,13 +175,7 @@ class Assignment:
             if change := self._change():
                 self._outbox.texts.on_answered({**self._name, **fields}, is_accepted=False)
                 raise change
-            reply = self._step(name, fields, timeout)
-        message = reply.get("text", "")
-        if reply["code"] == "queued":
-            return Receipt("queued", message)
-        if reply["code"] == "kept":
-            return Receipt("stored", message + "; phone the hospital")
-        return Receipt("preliminary" if reply.get("why") == "sent_preliminary" else "sent", message)
+            return receipt_of(self._step(name, fields, timeout))
 
     def _step(self, name: str, fields: Json, timeout: float | None = None) -> Json:
         with self._link.changed:
@@ -210,7 +209,7 @@ class Assignment:
         if why in AWAITING and (code == "wrong_state" or (code == "not_holder" and not self._has_waited)):
             raise AwaitsReview(text, code, why)
         if code not in ("ok", "kept", "queued", *LOST_CODES) or why == "reviewed_text_changed":
-            raise Refused(text, code, why)
+            raise refusal_of(reply)
         if is_last or code in LOST_CODES:
             self.is_open = False
             if code not in ("kept", "queued") and why != "request_changed":  # otherwise it may show again

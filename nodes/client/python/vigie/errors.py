@@ -1,5 +1,5 @@
 """The results that a caller must not overlook."""
-from .values import Request
+from .values import Json, Request
 
 
 class Error(Exception):
@@ -36,6 +36,12 @@ class Refused(Error):
     """Nothing was done."""
 
 
+class SideUnconfirmed(Refused):
+    """The text names only the side opposite to the request, and was not sent. The reader keeps the exam.
+
+    Let the radiologist correct the text, or show its read_back() and pass that as `confirmed`."""
+
+
 class Unreachable(Error):
     """No board answered the login or details(), or the answer to Reader.send() was lost."""
 
@@ -44,3 +50,12 @@ class Closed(Error):
     """The Reader has ended: by close() (`stopping`), a login elsewhere (`superseded`) or a revoked token.
 
     The next Reader sends a signed text that was still unanswered."""
+
+
+def message_of(reply: Json) -> tuple[str, str, str]:
+    """The arguments of an Error."""
+    return reply.get("text") or reply["code"], reply["code"], reply.get("why", "")
+
+
+def refusal_of(reply: Json) -> Refused:
+    return (SideUnconfirmed if reply.get("why") == "side_unconfirmed" else Refused)(*message_of(reply))

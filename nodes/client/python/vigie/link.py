@@ -87,14 +87,18 @@ class Link:
                 raise Closed(str(self.end), self.end.code)
             return bool(has_happened)
 
-    def command(self, name: str, fields: Json, may_repeat: bool = True) -> Json:
-        """Uses only the board that has the socket: at another, a command would be a new login."""
+    def command(self, name: str, fields: Json, may_repeat: bool = True,
+                added_fields: Callable[[], Json] = dict) -> Json:
+        """Uses only the board that has the socket: at another, a command would be a new login.
+
+        added_fields: called before each attempt."""
         while True:
             with self.changed:
                 self.wait(lambda: self._socket)
                 board, socket = self._boards[0], self._socket
             try:
-                status, reply = board.call("POST", f"commands/{name}?role=reader", fields, COMMAND_SECONDS)
+                status, reply = board.call("POST", f"commands/{name}?role=reader", fields | added_fields(),
+                                           COMMAND_SECONDS)
             except NETWORK_ERRORS:
                 status, reply = 503, {}
             code = reply.get("code")
@@ -107,9 +111,9 @@ class Link:
             if not may_repeat and code != "busy":
                 raise Unreachable(f"no answer to {name}: check its effect before repeating it", "on_its_way")
 
-    def query(self, exam: str, route: str, body: Json | None, timeout: float | None) -> Json:
-        """Returns the reply or the refusal of one of an exam's routes. Raises Unreachable."""
-        path, start = "exams/" + quote(exam, safe="") + route, now()
+    def query(self, path: str, body: Json | None, timeout: float | None) -> Json:
+        """Returns the reply or the refusal. Raises Unreachable."""
+        start = now()
 
         def seconds_left() -> float:
             return COMMAND_SECONDS if timeout is None else min(COMMAND_SECONDS, start + timeout - now())
@@ -240,6 +244,10 @@ class Link:
         self._boards.rotate()  # so that the same board is tried next
         self._socket = None
         raise ConnectionError(SUPERSEDED)
+
+
+def exam_path(exam: str) -> str:
+    return "exams/" + quote(exam, safe="")
 
 
 def is_offered(card: Json) -> bool:

@@ -59,7 +59,7 @@ class Notices:
         if fields:
             event.update(exam=fields.get("exam"), report=fields["report"], report_text=fields.get("text", ""))
         if kind != "TextSent":  # for a program that reads no events
-            log.warning("notice kind=%s exam=%s", kind, fields.get("exam", ""))
+            log.warning("notice kind=%s exam=%s said=%r", kind, fields.get("exam", ""), said)
         with self._link.changed:
             self._own.append(event)
             self._link.changed.notify_all()

@@ -8,7 +8,7 @@ from collections import deque
 from dataclasses import dataclass, field
 
 from .errors import Closed, Unreachable
-from .link import Link, assignment_of, now
+from .link import Link, assignment_of, exam_path, now
 from .notices import ONLY_HERE, Notices
 from .signed_texts import SignedTexts
 from .values import Json
@@ -24,6 +24,7 @@ LOOKUP_SECONDS = 10
 class Text:
     name: str
     fields: Json
+    live_until: float = 0  # afterwards its author may have left, and cannot be asked about it
     is_in_doubt: bool = False  # the room may have it already
     reply: Json = field(default_factory=dict)  # "kept" is followed by another
     waiting_calls: int = 0
@@ -41,8 +42,12 @@ class Text:
         is_repeated = code == "stale" and bool(self.reply.get("duplicate")) and not why
         return code == "ok" or is_repeated or why in ("report_kept", "report_parked")
 
+    def queue_mark(self) -> Json:
+        """The room does not refuse a queued text for lacking a read-back: it sends it, and opens a task."""
+        return {"queued": True} if now() >= self.live_until else {}
+
     def repeats(self, name: str, fields: Json) -> bool:
-        ignored = {"report": None, "seen": None}
+        ignored = {"report": None, "seen": None, "confirmed": None}
         return (name, fields | ignored) == (self.name, self.fields | ignored)
 
 
@@ -85,7 +90,7 @@ class Outbox:
 
     def add(self, name: str, fields: Json) -> Text:
         """Returns the earlier text if the same one is still waiting."""
-        text = Text(name, {"report": str(1 + secrets.randbits(63)), **fields})
+        text = Text(name, {"report": str(1 + secrets.randbits(63)), **fields}, now() + WARNING_SECONDS)
         earlier = [one for one in self._pending if one.exam == text.exam]
         if earlier and earlier[-1].repeats(name, fields):
             return earlier[-1]
@@ -99,6 +104,8 @@ class Outbox:
         text.waiting_calls += 1
         try:
             self.link.wait(lambda: text.reply, timeout if is_short else WARNING_SECONDS)
+            if not text.reply and not self.link.has_service:
+                text.live_until = 0
             if not text.reply and not is_short:
                 self.notices.add_queued(text.fields)
                 self.link.wait(lambda: text.reply, timeout and timeout - WARNING_SECONDS)
@@ -125,8 +132,8 @@ class Outbox:
                         self.link.wait(self._next_text, RETRY_SECONDS)
                         text = self._next_text()
                     if text:
-                        reply = self._recorded_reply(text) or self.link.command(text.name, text.fields)
-                        self._take_reply(text, reply)
+                        self._take_reply(text, self._recorded_reply(text) or self.link.command(
+                            text.name, text.fields, added_fields=text.queue_mark))
         finally:
             self.link.finish(Closed("the sending thread has failed", "stopping"))
 
@@ -147,7 +154,7 @@ class Outbox:
         if text.is_in_doubt:
             self.link.wait(lambda: self.link.has_service or self.link.lacks_quorum)
             with contextlib.suppress(Unreachable):  # a broken archive must not hold up the texts
-                exam = self.link.query(text.exam, "", None, LOOKUP_SECONDS)
+                exam = self.link.query(exam_path(text.exam), None, LOOKUP_SECONDS)
         kinds = {row.get("report"): row.get("kind") for row in exam.get("reports", ())}
         kind = kinds.get(str(text.fields["report"]))
         if kind == "preliminary" and text.name == "sign":
@@ -159,8 +166,10 @@ class Outbox:
     def _take_reply(self, text: Text, reply: Json) -> None:
         with self.link.changed:
             text.is_in_doubt, text.retry_at = True, now() + RETRY_SECONDS
-            if text.reply and reply["code"] == "kept":
-                return
+            if reply["code"] == "kept":
+                text.live_until = 0
+                if text.reply:
+                    return
             text.reply = reply
             if not text.waiting_calls:
                 self.notices.add_reply(text.fields, reply)
@@ -200,8 +209,3 @@ class Outbox:
             if event["kind"] in ("ReportValidated", "ExamCancelled") and event.get("exam") in self.submitted:
                 del self.submitted[event["exam"]]
                 self.texts.remove_unsent(event["exam"])
-
-
-def message_of(reply: Json) -> tuple[str, str, str]:
-    """The arguments of an Error."""
-    return reply.get("text") or reply["code"], reply["code"], reply.get("why", "")

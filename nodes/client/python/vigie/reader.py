@@ -3,16 +3,16 @@ import contextlib
 import os
 import threading
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Any
+from typing import Any, Literal
 
 from .assignment import Assignment
 from .board import Board
-from .details import Details, ReadBack, fetch_details, fetch_read_back
-from .errors import Closed, OffDuty, Refused
+from .details import Details, ReadBack, awaits_check, confirmation_of, fetch_details, fetch_read_back
+from .errors import Closed, OffDuty, refusal_of
 from .link import Link, assignment_of, is_offered, now
-from .outbox import Outbox, message_of
+from .outbox import Outbox
 from .signed_texts import SignedTexts
-from .values import Json, Mode, State, state_of
+from .values import Json, Mode, Receipt, State, receipt_of, state_of
 
 UNATTENDED_OFFER_SECONDS = 5
 OFF_DUTY = {"missed_offer": "an offer was not answered in time",
@@ -108,25 +108,53 @@ class Reader:
         """As in Assignment, for an addendum or a correction."""
         return fetch_read_back(self._link, exam, text, critical, replaces, templates, timeout)
 
+    def revise(self, shown: Details, kind: Literal["addendum", "correction", "withdrawal"], text: str,
+               critical: str = "", *, confirmed: ReadBack | None = None,
+               timeout: float | None = None) -> Receipt:
+        """Adds to, replaces or withdraws a signed report. The other arguments are those of Assignment.sign().
+
+        shown: the details that the radiologist has read; the text is written for their request.
+        text: of a withdrawal, its reason.
+
+        Raises Refused, or SideUnconfirmed. With the reasons "awaits_review" and "withdrawal_needs_senior",
+        the room holds the text for a senior."""
+        return receipt_of(self.send("revise_report", timeout=timeout, exam=shown.exam, kind=kind, text=text,
+                                    critical=critical, revision=shown.revision,
+                                    **confirmation_of(confirmed, shown.exam, text)))
+
+    def outdated_reports(self, timeout: float | None = 10) -> list[Details]:
+        """This reader's signed exams that have `outdated` texts. Call it at the start, and after the event
+        ReportOutdated. Raises Unreachable."""
+        reply = self._link.query("exams?of=mine&role=reader", None, timeout)
+        if "exams" not in reply:
+            raise refusal_of(reply)
+        changed = [row["exam"] for row in reply["exams"] if awaits_check(row)]
+        return [details for exam in changed if (details := self.details(exam, timeout)).outdated]
+
+    def confirm_report(self, shown: Details) -> None:
+        """The radiologist has read `shown.outdated`, and it holds for the request in `shown`. The hospital is
+        then sent the report. Raises Refused if the request has changed again, or the reader is supervised."""
+        self.send("confirm_report", exam=shown.exam, revision=shown.revision)
+
     def set_mode(self, mode: Mode) -> None:
         with self._link.changed:
             before, self._mode, self._is_paused = self._mode, mode, False
         reply = self._outbox.send("set_reader", {"mode": mode})
         if reply["code"] != "ok":
             self._mode = before
-            raise Refused(*message_of(reply))
+            raise refusal_of(reply)
         # The state may follow the answer, or the room may have changed the mode again.
         self._link.wait(lambda: self.state.mode == mode and not self._off_duty(), 10)
 
     def send(self, command: str, *, timeout: float | None = None, **fields: Any) -> Json:
-        """Any other command of the API, such as "suspend" or "revise_report". Returns the reply, whose `code`
+        """Any other command of the API, such as "suspend" or "read_messages". Returns the reply, whose `code`
         is "ok", or "kept" for a stored text. Raises Refused. The timeout applies only to a text, whose `code`
         is then "queued", as in Receipt.
 
         Only a report is sent again if its answer is lost. Other commands then raise Unreachable."""
         reply = self._outbox.send(command, fields, may_repeat=False, timeout=timeout)
         if reply["code"] not in ("ok", "kept", "queued"):
-            raise Refused(*message_of(reply))
+            raise refusal_of(reply)
         return reply
 
     def _off_duty(self) -> str:

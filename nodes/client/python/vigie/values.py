@@ -104,6 +104,16 @@ def request_of(card: Json) -> Request:
     return Request(**values)
 
 
+def receipt_of(reply: Json) -> Receipt:
+    """For a text that was not refused."""
+    message = reply.get("text", "")
+    if reply["code"] == "queued":
+        return Receipt("queued", message)
+    if reply["code"] == "kept":
+        return Receipt("stored", message + "; phone the hospital")
+    return Receipt("preliminary" if reply.get("why") == "sent_preliminary" else "sent", message)
+
+
 def state_of(state: Json, has_service: bool) -> State:
     return State(state.get("site", ""), state.get("mode", "off"), state.get("off_duty", "none"),
                  has_service and state.get("is_in_contact", False),

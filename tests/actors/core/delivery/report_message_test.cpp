@@ -8,6 +8,7 @@
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/reports/cda.hpp"
 #include "messages/hl7/syntax/message.hpp"
+#include "messages/types/node/basis.hpp"
 
 namespace vigie::delivery {
 namespace {
@@ -285,28 +286,18 @@ TEST(ReportMessage, AWholeTextStaysCriticalUntilItIsCorrected) {
   EXPECT_EQ(flag(ReportKind::withdrawal, FeedAddendum::whole), "");
 }
 
-TEST(ReportMessage, ASideThatTheReaderDidNotKnowIsNotTheReports) {
-  using Events = std::vector<std::pair<EventKind, std::uint64_t>>;
-  constexpr EventKind changed = EventKind::procedure_changed, acked = EventKind::change_acked;
-  for (const auto& [events, is_known] : {std::pair{Events{}, true},
-                                         {Events{{changed, 5}, {acked, 6}}, true},
-                                         {Events{{changed, 5}}, false},
-                                         {Events{{changed, 5}, {acked, 11}}, false},
-                                         {Events{{changed, 11}, {acked, 12}}, false},
-                                         {Events{{changed, 4}, {acked, 5}, {changed, 6}}, false}}) {
+TEST(ReportMessage, ATextForAnotherSideIsReplacedByItsRecall) {
+  for (const Side written_for : {Side::right, Side::left}) {
     DeliveryJob sent = job();
+    sent.record.request.side = written_for;
+    sent.record.reports[0].basis = {.is_set = true, .order = current_order(sent.record)};
     sent.record.request.side = Side::right;
-    sent.record.reports[0].index = LogIndex{10};
-    for (const auto& [kind, index] : events) {
-      TimelineItem& item = sent.record.timeline.emplace_back();
-      item.index = LogIndex{index};
-      item.event = static_cast<std::uint8_t>(kind);
-    }
     const std::string bytes = report_message(sent, feed())->bytes;
-    for (const char* side : {"HL70495", "20228-3"}) {
-      EXPECT_EQ(bytes.find(side) != std::string::npos, is_known) << bytes;
-    }
-    EXPECT_EQ(bytes.find("actuellement demandé : droit") == std::string::npos, is_known) << bytes;
+    const bool fits = written_for == Side::right;
+    for (const char* part : {"HL70495", "20228-3", "Pas de saignement"})
+      EXPECT_EQ(bytes.contains(part), fits) << bytes;
+    for (const char* part : {"COMPTE RENDU SUSPENDU", "actuellement demandé : droit"})
+      EXPECT_EQ(bytes.contains(part), !fits) << bytes;
   }
 }
 

@@ -5,6 +5,7 @@
 
 #include "actors/core/delivery/report_versions.hpp"
 #include "messages/hl7/payload/sealed.hpp"
+#include "messages/types/node/basis.hpp"
 
 namespace vigie::delivery {
 namespace {
@@ -98,7 +99,7 @@ TEST_F(Printing, RecallsOnlyTheMarksThatAPreliminaryReportCarried) {
   Exam& exam = order.record;
   const auto mark = [&](const char* finding, EventKind event, std::uint32_t entry) {
     exam.critical = finding;
-    exam.critical_marks.push_back({finding, {}, {}, {}, LogIndex{entry}, FedTime{entry}});
+    exam.critical_marks.push_back({finding, {}, {}, {}, LogIndex{entry}, FedTime{entry}, 1});
     exam.timeline.push_back(
         {LogIndex{entry}, FedTime{entry}, {}, {}, static_cast<std::uint8_t>(event)});
   };
@@ -167,15 +168,16 @@ TEST_F(Printing, HeadingsAndTextStayAsTyped) {
             "|Début\nProtocole|β ≥ 3¼\n\n\nfin\nDescription|\nAu total|<b>\nDr Iris NOIR\n");
 }
 
-TEST_F(Printing, AReportThatMissedAChangeClaimsNoSide) {
+TEST_F(Printing, AReportForAnotherSidePrintsNeitherASideNorItsText) {
   sign(ReportKind::final_, "Genou droit normal.");
-  order.record.timeline = {
-      {LogIndex{11}, {}, {}, {}, static_cast<std::uint8_t>(EventKind::procedure_changed)}};
+  Basis& basis = order.record.reports.back().basis;
+  basis = {.is_set = true, .order = current_order(order.record)};
+  basis.order.side = Side::right;
   const PrintedReport report = print(1);
   EXPECT_EQ(report.first(PrintedPart::side).label, "");
   EXPECT_EQ(report.first(PrintedPart::page_header).text.find("GAUCHE"), std::string::npos);
-  EXPECT_TRUE(
-      report.first(PrintedPart::notice).text.ends_with("Côté actuellement demandé : gauche."));
+  EXPECT_EQ(report.first(PrintedPart::notice).label, "COMPTE RENDU SUSPENDU");
+  EXPECT_FALSE(encode_printed(report).contains("Genou droit"));
 }
 
 }  // namespace

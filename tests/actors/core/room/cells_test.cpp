@@ -247,6 +247,7 @@ const std::map<std::string, Make>& commands() {
       {"ack_instructions", [](Scene& s) { return AckInstructions{{s.exam, {}}}; }},
       {"record_call", [](Scene& s) { return RecordCall{s.exam, "technologist"}; }},
       {"defer_wait", [](Scene& s) { return DeferWait{s.exam, "scan", 10, "busy"}; }},
+      {"confirm_report", [](Scene& s) { return ConfirmReport{s.exam, 1}; }},
       {"ack_report", [](Scene& s) { return AckReport{{s.exam, {}}, {1}}; }},
       {"delivery_result",
        [](Scene& s) { return DeliveryResult{s.exam, {1}, 0, DeliveryOutcome::acked, "AA"}; }},

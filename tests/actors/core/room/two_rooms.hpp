@@ -77,7 +77,7 @@ struct TwoRooms {
   }
 
   Night shared{with_one_entry_node()};
-  std::unique_ptr<Night> room;
+  std::unique_ptr<Night> room = {};
 };
 
 }  // namespace vigie::room::test

@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 
+#include "actors/core/room/rules/shared_readings.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/views/queries.hpp"
 #include "actors/core/views/stored_exams.hpp"
@@ -413,8 +414,9 @@ TEST_F(StoredTexts, AreLeftOutIfTheRoomWouldNotSendThem) {
   bruno.say(Sign{supervised, {}, {4}, "text"});
   Actor& lea = night.read(p_lea);
   lea.next();
-  lea.say(Sign{lea.in_hand(), {}, {5}, "agreed"});
-  ASSERT_EQ(bruno.say(Sign{supervised, {}, {6}, "text"}).code, Errc::ok);
+  const auto draft = room::draft_to_countersign(night.room.state(), night.exam(lea.in_hand()));
+  ASSERT_EQ(lea.say(Sign{lea.in_hand(), {}, {5}, "text", "", 0, {}, draft.value().index}).code,
+            Errc::ok);
   store(p_bruno, ReviseReport{supervised, {7}, ReportKind::addendum, "unreviewed"});
   store(p_lea, Sign{night.exam(supervised).children.at(0), {}, {8}, "an opinion"});
   EXPECT_TRUE(admitted_reports(night.room.state(), asker.stored).empty());

@@ -44,6 +44,7 @@ TEST_F(LocalRoomViews, OnlyADutyHeadWhoSeesThePatientLearnsWhoCanReadTheExam) {
 
 TEST_F(LocalRoomViews, ARowWarnsFromAChangeOfTheOrderUntilAVersionThatKnowsIt) {
   Exam exam = shared.exam(hand_over(order_and_read(open().request("A1"), 1)));
+  for (Report& report : exam.reports) report.basis = {};  // as below level 13
   const auto warns = [&] {
     return to_json(exam_row(view_of(shared), exam)).contains("outdated_report");
   };

@@ -45,7 +45,7 @@ TEST(ReleasedFacts, AReaderIsSupervisedUntilTheFirstReviewIsSigned) {
   Directory directory = three_centres();
   std::ranges::find(directory.people, p_bruno, &Person::id)->privileges[0].status =
       PrivilegeStatus::supervised;
-  Night night{directory};
+  Night night{directory, Level{12}};  // the last at which a plain answer approves a text
   auto &bruno = night.read(p_bruno), &lea = night.read(p_lea);
   const ExamId exam = night.being_read("1", bruno);
   const std::string acquired = "regulated acquisition_begun images_complete takes_paragraphs ";

@@ -97,6 +97,19 @@ struct Island : Cluster {
 
 constexpr const char* confirming = R"({"confirm":true})";
 
+TEST(Rooms, ALocalRoomKeepsTheLevelThatEveryCentreCanImport) {
+  Cluster c(working_alone(WorksAlone::automatic, 12_h));
+  c.on_delivery = [](SiteId, SiteId, codec::PeerFrame& frame) { frame.header.level = Level{12}; };
+  c.require([&] { return all_in_service(c) && c.host(marseille).room().level() == Level{12}; },
+            30_s);
+  c.run(2_s);
+  c.cut(marseille);
+  const auto& rooms = c.at(marseille).rooms;
+  c.require([&] { return rooms->status().state == LocalState::open; }, 60_s);
+  c.run(1_min);
+  EXPECT_EQ(rooms->local()->room().level(), Level{12});
+}
+
 TEST(Rooms, AnExamIsReadDuringTheCutAndReachesEveryCentreAfterwards) {
   Island c;
   c.say(marseille, 5, p_mia, Hello{});
@@ -216,6 +229,40 @@ TEST(Rooms, ReadHereCopiesFromTheSharedRoomWhateverTheClientSent) {
   ASSERT_EQ(copied.code, Errc::ok);
   EXPECT_EQ(c.local_exam(copied.exam).request.sealed, "sealed OLD");
   EXPECT_TRUE(has(c.local_exam(copied.exam).flags, ExamFlag::goes_preliminary));
+}
+
+TEST(Rooms, AReaderGetsTheSharedChangeAtTheReturnAndAfterARestart) {
+  Island c;
+  Submit order = one("OLD");
+  order.requests[0].side = Side::left;
+  const ExamId original = c.await(c.local(marseille, order)).exam;
+  const auto shared_exam = [&] { return *c.host(lyon).room().state().exams().find(original); };
+  const auto change_side = [&](Side side) {
+    Request changed = shared_exam().request;
+    changed.side = side;
+    const Assessment stop{Impact::stop, Concerns::of(Concern::side)};
+    EXPECT_EQ(c.await(c.local(lyon, Amend{changed, "XO", false, 0, stop})).code, Errc::ok);
+  };
+  c.work_alone();
+  const ExamId twin = c.take(order).exam;
+  Client mia(c, p_mia, Role::reader, marseille);
+  c.read(mia, twin);
+  change_side(Side::right);
+  c.heal(marseille);
+  ASSERT_TRUE(c.reaches(LocalState::returning));
+  EXPECT_TRUE(c.run_until([&] { return c.local_exam(twin).request.side == Side::right; }, 1_s));
+  EXPECT_EQ(c.local_exam(twin).reader, p_mia);
+  EXPECT_TRUE(has(c.local_exam(twin).flags, ExamFlag::unacked_change));
+
+  c.kill(marseille);
+  change_side(Side::both);
+  c.start(marseille);
+  ASSERT_TRUE(c.reaches(LocalState::returning));
+  EXPECT_TRUE(c.run_until([&] { return c.local_exam(twin).request.side == Side::both; }, 1_s));
+  EXPECT_EQ(c.local_exam(twin).stops.count, 2u);
+  ASSERT_TRUE(c.reaches(LocalState::closed, 30_min));
+  EXPECT_EQ(shared_exam().stops.count, 2u);
+  EXPECT_FALSE(room::has_task(shared_exam(), TaskKind::local_conflict));
 }
 
 TEST(Rooms, AnExamThatIsReadHereIsClaimedAtTheFirstContactAndNotAfterASecondCut) {

@@ -131,9 +131,11 @@ TEST(ChartChanges, AnOpenOrClosedExamFollowsWhicheverNumbersTheMessageHas) {
       EXPECT_EQ(pid3_of(exam), to);
       EXPECT_EQ(!exam.request.patient_key, to == new_ins);
       EXPECT_EQ(exam.tasks.empty(), !is_move);
-      EXPECT_EQ(room::has_wrong_chart(exam), is_move && is_closed);
-      EXPECT_EQ(exam.state == ExamState::validated, is_closed && !is_move)
-          << "the report is resent";
+      EXPECT_EQ(
+          std::ranges::contains(exam.deliveries, DeliveryKind::chart_withdrawal, &Delivery::kind),
+          is_move && is_closed);
+      EXPECT_EQ(exam.state == ExamState::validated, is_closed)
+          << "the report is resent or withdrawn";
       if (is_closed) return;
       h.send("ADT^A60", chart(to) + "AL1|1||^iode\r");
       EXPECT_TRUE(shows(h.exams()[0], "allergy", "iode"));

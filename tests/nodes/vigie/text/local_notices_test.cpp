@@ -48,10 +48,10 @@ TEST(LocalNotices, TheHospitalIsWarnedWhileItsNewestTextMissesAChange) {
   Event event;
   for (const EventKind kind : {EventKind::procedure_changed, EventKind::report_validated}) {
     event.kind = kind;
-    EXPECT_TRUE(mentions(hospital_text(event, exam), "vérifiez le côté"));
+    EXPECT_TRUE(mentions(hospital_text(event, exam), "NE PAS L'UTILISER"));
   }
   exam.outdated_report = false;
-  EXPECT_FALSE(mentions(hospital_text(event, exam), "vérifiez le côté"));
+  EXPECT_FALSE(mentions(hospital_text(event, exam), "NE PAS L'UTILISER"));
 }
 
 TEST(LocalNotices, AnImportedExamShowsWhatWasReplacedAndItsEventsInOrder) {

@@ -11,6 +11,7 @@
 #include "actors/core/room/rules/notices.hpp"
 #include "actors/core/room/rules/reports.hpp"
 #include "actors/core/room/rules/twins.hpp"
+#include "messages/types/node/basis.hpp"
 
 namespace vigie::room {
 namespace {
@@ -58,6 +59,7 @@ void report_undelivered(Context& ctx, Exam& exam, const std::string& detail) {
   if (is_open(exam)) event.session = responsible_reader(ctx.state, exam);
   open_task(ctx, exam, TaskKind::undelivered, ctx.rules().task);
   if (closing_delay(exam, ctx.rules()) < ctx.rules().close_after) return;  // an old result
+  if (is_report_suspended(exam)) return;  // there is no result to phone
   const bool is_rejected_late = exam.state == ExamState::validated && !exam.awaits_feed;
   if (is_rejected_late && levels::phones_every_missing_report(ctx.level()))
     await_opening(ctx, exam);
@@ -82,7 +84,7 @@ void delivered_if_complete(Context& ctx, Exam& exam) {
   };
   if (std::ranges::none_of(exam.deliveries, is_missing))
     close_task(ctx, exam, TaskKind::undelivered);
-  if (is_notice) return;
+  if (is_notice || is_report_suspended(exam)) return;
   if (std::exchange(exam.awaits_feed, false)) exam.open_by = {};
   close_task(ctx, exam, TaskKind::call_hospital);
   if (is_open(exam)) return;

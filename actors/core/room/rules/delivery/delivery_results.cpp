@@ -8,6 +8,7 @@
 #include "actors/core/room/rules/filing.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/notices.hpp"
+#include "actors/core/room/rules/recalls.hpp"
 #include "actors/core/room/rules/reports.hpp"
 
 namespace vigie::room {
@@ -48,7 +49,7 @@ bool is_moot(const Context& ctx, const Exam& exam, const Delivery& row,
   if (result.outcome == none || row.detail.ends_with(late_rejection_mark)) return true;
   if (result.as_of && is_replaced_since(exam, row, result.as_of)) return true;
   if (is_ended_unread(exam.state) && !is_awaited(row)) return true;
-  if (is_acked && is_withdrawn_from_chart(exam, row)) return true;
+  if (is_acked && (is_withdrawn_from_chart(exam, row) || is_outdated_row(exam, row))) return true;
   if (result.outcome < unwanted) return is_acked && result.outcome != rejected;
   if (row.state != DeliveryState::pending) return true;
   if (result.outcome == unwanted)
@@ -62,10 +63,14 @@ bool is_moot(const Context& ctx, const Exam& exam, const Delivery& row,
 /// A hospital that was merely unreachable gets them all, in order.
 bool is_superseded(const Exam& exam, const Delivery& row, const Delivery& later) {
   if (row.fault == DeliveryFault::none || row.state == DeliveryState::acked) return false;
-  if (later.recipient != row.recipient) return false;
+  // An outdated text is never sent, so it replaces nothing.
+  if (later.recipient != row.recipient || is_outdated_row(exam, later)) return false;
   switch (row.kind()) {
     case DeliveryKind::protocol:
-      return later.has_report();
+      return later.has_report() || later.kind() == DeliveryKind::recall;
+    case DeliveryKind::recall:
+      if (later.kind() == DeliveryKind::chart_withdrawal) return later.chart == row.chart;
+      return later.kind() == DeliveryKind::report && later.chart == row.chart;
     case DeliveryKind::not_cancelled:
       return true;
     case DeliveryKind::report:
@@ -104,7 +109,7 @@ void record_failure(Context& ctx, Exam& exam, Delivery& row, DeliveryOutcome out
   if (is_known) return;
   if (!row.is_notice()) return report_undelivered(ctx, exam, answer);
   // A person may have closed the task while the hospital was only unreachable.
-  if (row.kind() == DeliveryKind::chart_withdrawal) row.is_escalated = false;
+  if (row.is_retraction()) row.is_escalated = false;
   if (row.is_escalated) open_task(ctx, exam, TaskKind::undelivered, ctx.rules().task);
 }
 
@@ -135,6 +140,7 @@ void repeat_successor(Context& ctx, Exam& exam, const DeliveryResult& late) {
       !exam.stops.unreviewed.contains(Concern::patient) &&
       has_event(exam, EventKind::protocol_revised, late.as_of))
     mark_protocol_pending(ctx, exam);
+  if (late.version == recall_message && current_report(exam)) return repeat_result(ctx, exam);
   if (!Delivery{late.version}.has_report()) return;
   bool is_outdated = std::ranges::any_of(exam.reports, [&](const Report& report) {
     return report.index > late.as_of && report.kind != ReportKind::late;
@@ -143,9 +149,11 @@ void repeat_successor(Context& ctx, Exam& exam, const DeliveryResult& late) {
     const bool was_addressed = std::ranges::any_of(exam.timeline, [&](const TimelineItem& item) {
       return item.index > late.as_of && item.at <= chart.until;
     });
-    if (was_addressed && (chart.is_other_person || is_withdrawn(exam)))
+    if (was_addressed && may_have_had_report(ctx.level(), exam, chart) &&
+        (chart.is_other_person || is_withdrawn(exam)))
       is_outdated = chart.has_report = true;
   }
+  if (is_report_suspended(exam) && !has_wrong_chart(exam)) return repeat_recall(ctx, exam);
   if (is_outdated) repeat_result(ctx, exam);
 }
 
@@ -207,14 +215,13 @@ Answer on_delivery_result(Context& ctx, const DeliveryResult& command) {
 void stop_refused(Context& ctx, Exam& exam, TaskKind closed) {
   for (const Delivery& row : std::vector(exam.deliveries)) {
     const bool is_meant =
-        closed == TaskKind::undelivered ||
-        (closed == TaskKind::wrong_chart && row.kind() == DeliveryKind::chart_withdrawal);
+        closed == TaskKind::undelivered || (closed == TaskKind::wrong_chart && row.is_retraction());
     const DeliveryFault least =
         row.is_escalated ? DeliveryFault::unanswered : DeliveryFault::refused;
     if (!is_meant || row.state == DeliveryState::acked || row.fault < least) continue;
     const auto at = std::ranges::find(exam.deliveries, row);
     at->state = DeliveryState::failed;
-    if (row.kind() == DeliveryKind::chart_withdrawal && closed == TaskKind::wrong_chart) {
+    if (row.is_retraction() && closed == TaskKind::wrong_chart) {
       exam.deliveries.erase(at);  // the hospital has removed the report by hand
       delivered_if_complete(ctx, exam);
     }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/omitted_arguments.hpp"
 
 namespace vigie::room {
 namespace {
@@ -30,9 +31,21 @@ ReceivedVia via_screen(const AckInstructions& command) {
   return command.only_opened ? ReceivedVia::opened : ReceivedVia::acknowledged;
 }
 
-bool is_acked_by(const Instruction& instruction, Role role, const AckInstructions& command) {
-  return instruction.to == role && was_shown(instruction, command.through) &&
+bool is_acked_by(const Instruction& instruction, Role role, const AckInstructions& command,
+                 std::uint32_t through) {
+  return instruction.to == role && was_shown(instruction, through) &&
          is_enough(instruction, via_screen(command));
+}
+
+/// Tells a sender who has omitted `through` that an instruction is still pending.
+Answer with_rest(Answer answer, const Attempt& ctx, const Exam& exam,
+                 const AckInstructions& command) {
+  const auto is_left = [&](const Instruction& one) {
+    return is_acked_by(one, ctx.role, command, 0);
+  };
+  if (command.through == 0 && std::ranges::any_of(exam.to_hospital, is_left))
+    explain(answer, Why::newer_item);
+  return answer;
 }
 
 void receive(Context& ctx, Exam& exam, Instruction& instruction, ReceivedVia via) {
@@ -125,7 +138,8 @@ bool has_phoned_lifted_hold(const Attempt& ctx, const Exam& exam, const RecordCa
   const bool awaits_scan =
       exam.state == ExamState::protocolled || exam.state == ExamState::acquiring;
   if (!awaits_scan || find_instruction(exam, InstructionKind::resume)) return false;
-  const bool was_listed = exam.lifted_hold != 0 && exam.lifted_hold <= call.through;
+  const bool is_assumed = call.through == 0 && levels::assumes_nothing_seen(ctx.level());
+  const bool was_listed = exam.lifted_hold != 0 && (is_assumed || exam.lifted_hold <= call.through);
   return was_listed && std::ranges::any_of(exam.timeline, [&](const TimelineItem& item) {
            return static_cast<EventKind>(item.event) == EventKind::exam_resumed &&
                   ctx.state.scalars().at - item.at <= call_length_max;
@@ -136,11 +150,13 @@ bool has_phoned_lifted_hold(const Attempt& ctx, const Exam& exam, const RecordCa
 
 void instruct(Context& ctx, Exam& exam, Instruction wanted) {
   if (!levels::tracks_instructions(ctx.level())) return;
+  wanted.number = before_first_instruction + ++exam.instructions_issued;
+  wanted.follows_pending =
+      levels::assumes_nothing_seen(ctx.level()) && has_pending_instruction(exam);
   std::erase_if(exam.to_hospital, [&](const Instruction& one) {
     if (wanted.kind == InstructionKind::hold && one.kind == InstructionKind::resume) return true;
     return one.kind == wanted.kind && one.message == wanted.message;
   });
-  wanted.number = before_first_instruction + ++exam.instructions_issued;
   wanted.by = ctx.by;
   wanted.at = ctx.at;
   exam.to_hospital.push_back(std::move(wanted));
@@ -210,8 +226,9 @@ void receive_from_sender(Context& ctx, Exam& exam, InstructionKind kind) {
 }
 
 void receive_by_phone(Context& ctx, Exam& exam, const std::string& to, std::uint32_t through) {
+  const std::uint32_t seen = instructions_seen(ctx, exam, through);
   for (Instruction& one : exam.to_hospital) {
-    if (!one.is_pending() || !was_shown(one, through)) continue;
+    if (!one.is_pending() || !was_shown(one, seen)) continue;
     receive(ctx, exam, one, ReceivedVia::phoned);
     one.told = to;
   }
@@ -239,18 +256,22 @@ void update_instructions(Context& ctx, Exam& exam) {
 }
 
 Refusal check(const Attempt& ctx, const AckInstructions& command) {
-  const auto is_acked = [&](const Instruction& one) { return is_acked_by(one, ctx.role, command); };
-  return std::ranges::any_of(ctx.exam->to_hospital, is_acked) ? Refusal{} : done_again(*ctx.exam);
+  const Exam& exam = *ctx.exam;
+  const std::uint32_t seen = instructions_seen(ctx, exam, command.through, ctx.role);
+  const auto is_acked = [&](const auto& one) { return is_acked_by(one, ctx.role, command, seen); };
+  if (std::ranges::any_of(exam.to_hospital, is_acked)) return {};
+  return with_rest(done_again(exam), ctx, exam, command);
 }
 
 Answer on_ack_instructions(Context& ctx, const AckInstructions& command) {
   Exam& exam = ctx.state.edit_exam(ctx.exam->id);
+  const std::uint32_t seen = instructions_seen(ctx, exam, command.through, ctx.role);
   for (Instruction& one : exam.to_hospital) {
-    if (is_acked_by(one, ctx.role, command)) receive(ctx, exam, one, via_screen(command));
+    if (is_acked_by(one, ctx.role, command, seen)) receive(ctx, exam, one, via_screen(command));
   }
   record(ctx, exam, EventKind::instructions_received);
   close_call_if_unneeded(ctx, exam);
-  return done(exam);
+  return with_rest(done(exam), ctx, exam, command);
 }
 
 Refusal check(const Attempt& ctx, const RecordCall& command) {
@@ -277,7 +298,9 @@ Answer on_record_call(Context& ctx, const RecordCall& command) {
   note(ctx, exam, EventKind::instructions_received, command.to);
   record(ctx, exam, EventKind::instructions_received);
   close_task(ctx, exam, TaskKind::call_technologist);
-  return done(exam);
+  const bool is_assumed = command.through == 0 && levels::assumes_nothing_seen(ctx.level());
+  return is_assumed && has_pending_instruction(exam) ? done_in_part(exam, Why::newer_item)
+                                                     : done(exam);
 }
 
 }  // namespace vigie::room

@@ -111,8 +111,7 @@ void escalate_notices(Context& ctx, Exam& exam) {
     if (!awaits_escalation(row) || escalation_due(exam, row, ctx.rules()) > ctx.at) continue;
     row.is_escalated = true;
     open_task(ctx, exam, TaskKind::undelivered, ctx.rules().task);
-    if (row.kind() == DeliveryKind::chart_withdrawal)
-      open_task(ctx, exam, TaskKind::wrong_chart, ctx.rules().task);
+    if (row.is_retraction()) open_task(ctx, exam, TaskKind::wrong_chart, ctx.rules().task);
     if (row.kind() == DeliveryKind::protocol && needs_call(exam, row))
       open_task(ctx, exam, TaskKind::call_technologist, ctx.rules().task);
   }
@@ -122,7 +121,8 @@ void close_notice_tasks(Context& ctx, Exam& exam, DeliveryKind kind) {
   bool is_complete = !has(exam.flags, ExamFlag::undelivered);
   for (const Delivery& row : exam.deliveries) {
     if (row.state == DeliveryState::acked) continue;
-    if (row.kind() == kind) return;
+    if (row.kind() == kind || (row.is_retraction() && kind >= DeliveryKind::chart_withdrawal))
+      return;
     is_complete = false;
   }
   if (is_complete) close_task(ctx, exam, TaskKind::undelivered);
@@ -130,7 +130,7 @@ void close_notice_tasks(Context& ctx, Exam& exam, DeliveryKind kind) {
   if (kind == DeliveryKind::protocol && exam.protocol_acked == exam.protocol_version &&
       stage_of(exam) != ExamState::acquiring && !has_task(exam, TaskKind::local_conflict))
     close_task(ctx, exam, TaskKind::call_technologist);
-  if (kind == DeliveryKind::chart_withdrawal && exam.former_charts.size() < former_charts_max)
+  if (kind >= DeliveryKind::chart_withdrawal && exam.former_charts.size() < former_charts_max)
     close_task(ctx, exam, TaskKind::wrong_chart);
 }
 

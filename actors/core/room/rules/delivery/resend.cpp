@@ -4,12 +4,14 @@
 #include <string>
 #include <vector>
 
+#include "actors/core/room/replay/level_12.hpp"
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/filing.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/notices.hpp"
 #include "actors/core/room/rules/reports.hpp"
 #include "actors/core/room/rules/twins.hpp"
+#include "messages/types/node/basis.hpp"
 
 namespace vigie::room {
 namespace {
@@ -87,23 +89,28 @@ ReportVersion first_to_file(const Exam& exam) {
   return first;
 }
 
-/// The regulator, or the report's author, has yet to answer a change to another patient.
-bool is_patient_in_doubt(const Exam& exam) {
-  return exam.stops.unreviewed.contains(Concern::patient) ||
-         (exam.stops.unacked.contains(Concern::patient) &&
-          (is_open(exam) || has_task(exam, TaskKind::ack_change)));
+/// The ledger has queued the report in this entry, and nothing after it.
+bool is_just_queued(const Context& ctx, const Exam& exam) {
+  if (!levels::binds_texts(ctx.level())) return replay::was_resent_in(exam, ctx.index);
+  if (exam.deliveries.empty()) return false;
+  const Delivery& last = exam.deliveries.back();
+  const auto is_recalled = [&](const Report& text) {
+    return text.is_recalled && !is_outdated(text, exam);
+  };
+  return last.has_report() && last.issued == ctx.index && last.state == DeliveryState::pending &&
+         std::ranges::none_of(exam.reports, is_recalled);
 }
 
-bool is_postponement(const Note& note) {
-  return note.event == static_cast<std::uint8_t>(EventKind::delivery_owed);
+bool has_sent_result(const Exam& exam) {
+  // A recall has removed the report's rows.
+  return has_result_row(exam) || std::ranges::any_of(exam.reports, &Report::is_recalled);
 }
 
-/// An open exam needs no resend, because its final report follows.
-void postpone_resend(Context& ctx, Exam& exam) {
-  if (is_open(exam) || std::ranges::any_of(exam.notes, is_postponement)) return;
-  note(ctx, exam, EventKind::delivery_owed,
-       "le compte rendu sera renvoyé sous la nouvelle identité une fois la modification vérifiée ; "
-       "le retirer s'il concerne un autre patient");
+/// T74: the former chart loses the report at once, and the new one gets it once it is confirmed.
+void withdraw_from_wrong_charts(Context& ctx, Exam& exam, const Establishment& hospital) {
+  if (!has_wrong_chart(exam)) return;
+  if (!is_open(exam)) note(ctx, exam, EventKind::order_updated, moved_document_note);
+  queue_chart_withdrawals(ctx, exam, hospital, Charts::of_other_persons);
 }
 
 }  // namespace
@@ -112,12 +119,6 @@ void restart_delivery(Context& ctx, Exam& exam) {
   exam.delivered_at = {};
   if (!is_open(exam))
     enter(ctx, exam, is_ended_unread(exam.state) ? exam.state : ExamState::validated);
-}
-
-void resume_resend(Context& ctx, Exam& exam) {
-  if (!is_patient_in_doubt(exam) && std::erase_if(exam.notes, is_postponement) > 0) {
-    resend_for_filing(ctx, exam, is_document_filed(exam));
-  }
 }
 
 bool is_document_filed(const Exam& exam) {
@@ -133,7 +134,8 @@ bool is_document_filed(const Exam& exam) {
 }
 
 void resend_for_filing(Context& ctx, Exam& exam, bool was_filed, const char* reason) {
-  if (!levels::resends_for_filing(ctx.level()) || (!has_result_row(exam) && !has_wrong_chart(exam)))
+  if (!levels::resends_for_filing(ctx.level()) ||
+      (!has_sent_result(exam) && !has_wrong_chart(exam)))
     return;
   remember_for_twins(ctx, exam);
   if (!lacks_filing_numbers(exam)) close_task(ctx, exam, TaskKind::order_awaited);
@@ -144,9 +146,10 @@ void resend_for_filing(Context& ctx, Exam& exam, bool was_filed, const char* rea
     if (has_wrong_chart(exam)) queue_chart_withdrawals(ctx, exam, *hospital, Charts::all);
     return;
   }
-  if (is_patient_in_doubt(exam)) return postpone_resend(ctx, exam);
-  const bool is_resent = has_event(exam, EventKind::resend_asked, previous(ctx.index));
-  if (is_resent && !has_wrong_chart(exam) && !is_only_in_former_charts(exam)) return;
+  if (is_report_suspended(exam)) return withdraw_from_wrong_charts(ctx, exam, *hospital);
+  if (replay::postpones_resend(ctx, exam)) return;
+  if (is_just_queued(ctx, exam) && !has_wrong_chart(exam) && !is_only_in_former_charts(exam))
+    return;
   if (!levels::delivers_every_message(ctx.level())) {
     if (was_filed) note(ctx, exam, EventKind::order_updated, undated_document_note);
   } else if (!is_open(exam)) {
@@ -161,6 +164,11 @@ void resend_for_filing(Context& ctx, Exam& exam, bool was_filed, const char* rea
 Refusal why_not_resent(const State& state, const Exam& exam, ReportVersion asked) {
   const std::vector<ReportVersion> versions = deliverable_versions(exam);
   if (versions.empty() || is_moved(exam)) return wrong_state(exam);
+  const auto is_refused_retraction = [](const Delivery& row) {
+    return row.is_retraction() && row.is_refused();
+  };
+  if (is_report_suspended(exam) && std::ranges::none_of(exam.deliveries, is_refused_retraction))
+    return refuse(Errc::wrong_state, Why::report_outdated);
   if (asked && std::ranges::find(versions, asked) == versions.end()) {
     return refuse(Errc::bad_value, Why::no_such_version, {std::to_string(asked.value)});
   }
@@ -186,11 +194,13 @@ Answer on_resend_report(Context& ctx, const ResendReport& command) {
   note_resend(ctx, exam, command.reason);
   const Establishment& hospital = *ctx.directory().establishment(exam.request.establishment);
   for (const Delivery& row : std::vector(exam.deliveries)) {
-    if ((row.kind() == DeliveryKind::chart_withdrawal || !row.feed.empty()) && row.is_refused())
+    if ((row.is_retraction() || !row.feed.empty()) && row.is_refused())
       owe_delivery(ctx, exam, hospital, row);
   }
+  if (is_report_suspended(exam)) return done(exam);
   if (is_withdrawn(exam) && is_only_in_former_charts(exam)) {
-    for (FormerChart& chart : exam.former_charts) chart.has_report = true;
+    for (FormerChart& chart : exam.former_charts)
+      chart.has_report |= may_have_had_report(ctx.level(), exam, chart);
   } else {
     resend(ctx, exam, hospital, command.version);
   }

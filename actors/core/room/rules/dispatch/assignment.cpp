@@ -1,6 +1,7 @@
 // Who reads what: decided inside the entry that made it possible (design D4, domain §5.5).
 #include <algorithm>
 
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/local_room.hpp"
@@ -98,6 +99,7 @@ void give(Context& ctx, Exam& exam, Session& session, Decision decision) {
   session.submitted = {};
   const bool at_once = continues || session.accept == AcceptMode::automatic;
   enter(ctx, exam, at_once ? ExamState::reading : ExamState::offered);
+  if (at_once && !continues) note_accepted(ctx, exam);
   if (!at_once) {
     const Rules& rules = ctx.rules();
     exam.offered_until =

@@ -12,6 +12,7 @@
 #include "actors/core/room/rules/notices.hpp"
 #include "actors/core/room/rules/reports.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
+#include "messages/types/node/basis.hpp"
 #include "messages/types/protocol/request_rank.hpp"
 
 namespace vigie::room {
@@ -91,6 +92,9 @@ bool waits_for_version(const Exam& exam) {
 
 /// After the report: support first, then the phone (T17).
 FedTime undelivered_due(const Exam& exam, const Rules& rules) {
+  // Its task and its recall have their own deadlines, but an earlier withdrawal may be pending.
+  if (is_report_suspended(exam) && std::ranges::none_of(exam.deliveries, is_missing_report))
+    return {};
   if (waits_for_version(exam)) return exam.state_since + rules.close_after;
   if (exam.reminders == 0) return exam.state_since + rules.undelivered;
   const bool lacks_result =
@@ -198,7 +202,8 @@ void protocol_waits(Context& ctx, Exam& exam) {
 }
 
 void report_does_not_arrive(Context& ctx, Exam& exam) {
-  if (waits_for_version(exam)) return delivered_if_complete(ctx, exam);
+  if (waits_for_version(exam) && !is_report_suspended(exam))
+    return delivered_if_complete(ctx, exam);
   const FedTime due = undelivered_due(exam, ctx.rules());
   if (due && due <= ctx.at) {
     const bool first = exam.reminders++ == 0;

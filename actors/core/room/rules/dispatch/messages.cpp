@@ -5,6 +5,7 @@
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/late_text.hpp"
+#include "actors/core/room/rules/omitted_arguments.hpp"
 #include "messages/types/base/utf8.hpp"
 
 namespace vigie::room {
@@ -57,10 +58,19 @@ bool lacks_mark(const ExamMessage& message, Role addressee, PersonId person) {
 }
 
 /// More than the exam has if the command names an unknown message.
-std::size_t shown_count(const Exam& exam, const ReadMessages& command) {
-  if (!command.through) return exam.messages.size();
-  const auto last = std::ranges::find(exam.messages, command.through, &ExamMessage::id);
+std::size_t shown_count(const Attempt& ctx, const Exam& exam, const ReadMessages& command) {
+  const MessageId through = messages_seen(ctx, exam, command.through);
+  if (!through) return exam.messages.size();
+  const auto last = std::ranges::find(exam.messages, through, &ExamMessage::id);
   return static_cast<std::size_t>(last - exam.messages.begin()) + 1;
+}
+
+/// Tells a sender who has omitted `through` that a message is still unread.
+Answer with_rest(Answer answer, const Attempt& ctx, const Exam& exam, const ReadMessages& command) {
+  const auto is_left = [&](const auto& m) { return lacks_mark(m, addressee_of(ctx.role), ctx.by); };
+  if (!command.through && std::ranges::any_of(exam.messages, is_left))
+    explain(answer, Why::newer_item);
+  return answer;
 }
 
 }  // namespace
@@ -125,18 +135,18 @@ Answer on_post_message(Context& ctx, const PostMessage& command) {
 Refusal check(const Attempt& ctx, const ReadMessages& command) {
   const Exam& found = *ctx.exam;
   if (const auto refusal = why_no_part(ctx, found)) return *refusal;
-  const std::size_t count = shown_count(found, command);
+  const std::size_t count = shown_count(ctx, found, command);
   if (count > found.messages.size()) return refuse(Errc::not_found, Why::no_such_message);
   const auto is_new = [&](const auto& m) { return lacks_mark(m, addressee_of(ctx.role), ctx.by); };
   if (std::none_of(found.messages.data(), found.messages.data() + count, is_new))
-    return done_again(found);
+    return with_rest(done_again(found), ctx, found, command);
   return {};
 }
 
 Answer on_read_messages(Context& ctx, const ReadMessages& command) {
   Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   const Role addressee = addressee_of(ctx.role);
-  for (std::size_t i = 0, count = shown_count(exam, command); i < count; ++i) {
+  for (std::size_t i = 0, count = shown_count(ctx, exam, command); i < count; ++i) {
     if (!lacks_mark(exam.messages[i], addressee, ctx.by)) continue;
     std::vector<ReadMark>& marks = exam.messages[i].read;
     if (marks.size() == limits::read_marks_count) marks.erase(marks.begin());
@@ -150,7 +160,7 @@ Answer on_read_messages(Context& ctx, const ReadMessages& command) {
   if (std::ranges::none_of(exam.messages, is_overdue)) {
     close_task(ctx, exam, TaskKind::unread_message);
   }
-  return done(exam);
+  return with_rest(done(exam), ctx, exam, command);
 }
 
 }  // namespace vigie::room

@@ -1,6 +1,7 @@
 // The reader's side of an assignment: ready, accept, decline, give back (T11 to T14).
 #include <algorithm>
 
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/hazards.hpp"
@@ -75,6 +76,7 @@ Answer on_accept_offer(Context& ctx, const AcceptOffer& command) {
   Exam& exam = ctx.state.edit_exam(command.exam);
   exam.offered_until = {};
   enter(ctx, exam, ExamState::reading);
+  note_accepted(ctx, exam);
   Event& event = record(ctx, exam, EventKind::read_accepted);
   event.session = exam.reader_session;
   if (levels::finds_called_reader(ctx.level())) close_task(ctx, exam, TaskKind::call_reader);

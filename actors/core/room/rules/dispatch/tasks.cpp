@@ -1,6 +1,8 @@
 // Tasks and notes: what somebody has to do about an exam, and why somebody did what he did.
 #include <algorithm>
 
+#include "actors/core/room/replay/level_12.hpp"
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/filing.hpp"
@@ -11,7 +13,9 @@
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/lost_centres.hpp"
 #include "actors/core/room/rules/notices.hpp"
+#include "actors/core/room/rules/omitted_arguments.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
+#include "actors/core/room/rules/recalls.hpp"
 #include "actors/core/room/rules/reports.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
 #include "messages/types/node/sealed_marks.hpp"
@@ -64,9 +68,41 @@ Refusal check_same_patient(const Attempt& ctx, const CloseTask& command) {
   if (command.task != TaskKind::identity || !has_proposed_identity(ctx.exam->request.sealed))
     return refuse(Errc::wrong_state, Why::no_proposed_identity);
   if (is_ended_unread(ctx.exam->state)) return wrong_state(*ctx.exam);
-  if (has_changed_since(ctx, *ctx.exam, command.revision))
-    return refuse(Errc::stale, Why::changed_again);
-  return {};
+  return check_revision(ctx, *ctx.exam, command.revision, RevisionUse::identity);
+}
+
+bool has_unread_answer(const State& state, const Exam& exam) {
+  return std::ranges::any_of(family_of(state, exam), [&](const Exam* one) {
+    return one->is_answer_unread && one->answer_for == exam.answer_for;
+  });
+}
+
+/// Settles those of the task's items that the sender has seen.
+/// @return The reply if one is left, so that the task stays open.
+std::optional<Answer> settle_seen_items(Context& ctx, Exam& exam, const CloseTask& command) {
+  const bool keeps_task = levels::assumes_nothing_seen(ctx.level());
+  const auto seen = [&] { return results_seen(ctx, exam, command.seen, command.task); };
+  switch (command.task) {
+    case TaskKind::critical_result:
+      if (!settle_shown_marks(ctx, exam, command.seen)) return repeat_newer_mark(ctx, exam);
+      break;
+    case TaskKind::call_hospital:
+    case TaskKind::phone_preliminary:
+      if (keeps_task && newest_result(exam) > seen()) return done_in_part(exam, Why::newer_result);
+      break;
+    case TaskKind::call_technologist:
+      receive_by_phone(ctx, exam, command.reason);
+      if (keeps_task && has_pending_instruction(exam)) return done_in_part(exam, Why::newer_item);
+      break;
+    case TaskKind::unread_answer:
+      mark_answers_read(ctx, exam, exam.answer_for, seen() ? seen() : ctx.index);
+      if (keeps_task && has_unread_answer(ctx.state, exam))
+        return done_in_part(exam, Why::newer_item);
+      break;
+    default:
+      break;
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -90,19 +126,30 @@ bool has_task(const Exam& exam, TaskKind kind) {
 void open_task(Context& ctx, Exam& exam, TaskKind kind, Millis within) {
   if (has_task(exam, kind)) return;
   exam.tasks.push_back({kind, false, ctx.at, ctx.at + within});
+  if (levels::assumes_nothing_seen(ctx.level())) exam.tasks.back().opened = ctx.index;
+  if (kind == TaskKind::review_change) record_review_start(ctx, exam);
   record(ctx, exam, EventKind::task_opened, std::string(name_of(kind))).card = card_of(exam);
+}
+
+void open_or_repeat_task(Context& ctx, Exam& exam, TaskKind kind, Millis within) {
+  if (!has_task(exam, kind)) return open_task(ctx, exam, kind, within);
+  mention(ctx, exam, EventKind::task_opened, std::string(name_of(kind))).card = card_of(exam);
 }
 
 void close_task(Context& ctx, Exam& exam, TaskKind kind) {
   const auto at = find_task(exam.tasks, kind);
   if (at == exam.tasks.end()) return;
   if (kind == TaskKind::call_technologist && has_overdue_instruction(ctx, exam)) return;
+  if (kind == TaskKind::ack_change && awaits_confirmation(exam)) return;
   exam.tasks.erase(at);
+  if (kind == TaskKind::review_change && stage_of(exam) >= ExamState::protocolled)
+    record_regulators_revision(ctx, exam);
   const Concerns reviewed =
       kind == TaskKind::review_change ? std::exchange(exam.stops.unreviewed, {}) : Concerns{};
   if (reviewed.contains(Concern::patient) && is_open(exam)) mark_protocol_pending(ctx, exam);
   record(ctx, exam, EventKind::task_closed, std::string(name_of(kind)));
-  if (kind == TaskKind::review_change || kind == TaskKind::ack_change) resume_resend(ctx, exam);
+  if (kind == TaskKind::review_change || kind == TaskKind::ack_change)
+    replay::resume_resend(ctx, exam);
 }
 
 void drop_tasks(Exam& exam) {
@@ -152,12 +199,13 @@ void update_derived_tasks(Context& ctx) {
   const auto update = [&ctx](ExamId id) {
     const Exam* exam = ctx.state.exams().find(id);
     if (!exam) return;
-    if (has_wrong_chart(*exam) && !is_moved(*exam))
-      resend_for_filing(ctx, ctx.state.edit_exam(id), is_document_filed(*exam));
+    update_recalls(ctx, *exam);
+    resend_after_move(ctx, *exam);
     const auto stale = find_task(exam->tasks, TaskKind::stale_exam);
     if (stale != exam->tasks.end() && exam->state_since >= stale->since) {
       close_task(ctx, ctx.state.edit_exam(id), TaskKind::stale_exam);
     }
+    update_known_revisions(ctx, *exam);
     if (!exam->to_hospital.empty()) update_instructions(ctx, ctx.state.edit_exam(id));
     if (levels::opens_stalled_task(ctx.level())) update_stalled_task(ctx, *exam);
     if (levels::opens_phone_task(ctx.level())) update_phone_task(ctx, *exam);
@@ -182,24 +230,32 @@ Refusal check(const Attempt& ctx, const CloseTask& command) {
   if (task->kind == TaskKind::ai_result && is_stranger) return refuse(Errc::unauthorised);
   if (task->kind == TaskKind::unread_answer && is_uninvolved_reader(ctx, *ctx.exam))
     return refuse(Errc::unauthorised);
+  if (task->kind == TaskKind::ack_change && is_final(ctx.exam->state) &&
+      is_report_suspended(*ctx.exam))
+    return refuse(Errc::wrong_state, Why::report_outdated);
+  // Closing it tells the hospital that the report covers all images.
+  if (task->kind == TaskKind::images_after_report && ctx.role == Role::reader &&
+      levels::requires_countersignature(ctx.level()) && is_supervised(ctx.state, *ctx.exam, ctx.by))
+    return refuse(Errc::unauthorised, Why::needs_radiologist);
   if (command.same_patient && levels::confirms_identity(ctx.level()))
     return check_same_patient(ctx, command);
-  const bool is_change =
-      task->kind == TaskKind::review_change || task->kind == TaskKind::ack_change;
-  if (is_change && has_changed_since(ctx, *ctx.exam, command.revision))
-    return refuse(Errc::stale, Why::changed_again);
-  return {};
+  if (task->kind == TaskKind::review_change)
+    return check_revision(ctx, *ctx.exam, command.revision, RevisionUse::review);
+  if (task->kind == TaskKind::ack_change)
+    return check_revision(ctx, *ctx.exam, command.revision, RevisionUse::report_check);
+  return check_items_seen(*task, command.seen);
 }
 
 Answer on_close_task(Context& ctx, const CloseTask& command) {
   Exam& exam = ctx.state.edit_exam(ctx.exam->id);
   note(ctx, exam, EventKind::task_closed, command.reason);
-  if (command.task == TaskKind::critical_result && !settle_shown_marks(ctx, exam, command.seen))
-    return repeat_newer_mark(ctx, exam);
+  if (auto rest = settle_seen_items(ctx, exam, command)) return std::move(*rest);
   if (command.task == TaskKind::study_identity || command.task == TaskKind::study_offered) {
     reject_candidates(ctx, exam, command.task);
   }
-  if (command.task == TaskKind::call_technologist) receive_by_phone(ctx, exam, command.reason);
+  if (command.task == TaskKind::ack_change) discard_outdated_regions(exam);
+  if (command.task == TaskKind::images_after_report && ctx.role == Role::reader)
+    confirm_images(exam);
   close_task(ctx, exam, command.task);
   stop_refused(ctx, exam, command.task);
   // Who was told by phone knows it.
@@ -210,12 +266,14 @@ Answer on_close_task(Context& ctx, const CloseTask& command) {
   if (command.task == TaskKind::critical_result) set_flag(exam, ExamFlag::critical, false);
   if (command.task == TaskKind::identity) set_flag(exam, ExamFlag::other_patient, false);
   if (command.task == TaskKind::review_change) ack_referred_text(ctx, exam, command.revision);
-  if (command.task == TaskKind::ack_change) clear_unacked(exam);
+  // On an open exam the task is about a region, and the change is for its reader to acknowledge.
+  const bool acks_change =
+      command.task == TaskKind::ack_change && !(is_open(exam) && levels::binds_texts(ctx.level()));
+  if (acks_change) clear_unacked(exam);
+  if (acks_change && ctx.role == Role::reader) note_shown(ctx, exam, ctx.by);
   if (command.task == TaskKind::urgency_asked) set_flag(exam, ExamFlag::urgency_lowered, false);
   if (command.task == TaskKind::settle_late) settle_disputed_reports(ctx, exam);
   if (command.task == TaskKind::local_conflict) settle_conflict(exam);
-  if (command.task == TaskKind::unread_answer)
-    mark_answers_read(ctx, exam, exam.answer_for, command.seen ? command.seen : ctx.index);
   if (command.task == TaskKind::unsent_revision) {
     for (Report& held : exam.held_texts) held.settled = true;
   }

@@ -8,6 +8,7 @@
 #include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/late_text.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/omitted_arguments.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 
 namespace vigie::room {
@@ -31,8 +32,10 @@ void images_seen(Context& ctx, Exam& exam, std::uint32_t received) {
 /// T30: shown to its reader; after the report its author looks at them.
 void images_added(Context& ctx, Exam& exam) {
   Event& event = record(ctx, exam, EventKind::images_added, std::to_string(exam.images));
-  event.session = in_hand_of(exam);
+  event.session =
+      levels::binds_texts(ctx.level()) ? responsible_reader(ctx.state, exam) : in_hand_of(exam);
   if (is_final(exam.state)) {
+    add_task_item(ctx, exam, TaskKind::images_after_report);
     open_task(ctx, exam, TaskKind::images_after_report, ctx.rules().task);
   }
 }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/omitted_arguments.hpp"
 #include "actors/core/room/rules/refused_orders.hpp"
 #include "actors/core/room/state/patient_keys.hpp"
 #include "messages/types/node/report_timeline.hpp"
@@ -61,11 +62,19 @@ bool shows_result(const Exam& exam, Bits128 key) {
 void open_result_task(Context& ctx, Exam& exam) {
   constexpr TaskKind task = TaskKind::ai_result;
   if (!levels::compares_identities(ctx.level()) || is_ended_unread(exam.state)) return;
+  const auto open = std::ranges::find(exam.tasks, task, &Task::kind);
+  const LogIndex newest_item = open == exam.tasks.end() ? LogIndex{} : open->newest_item;
   std::erase_if(exam.tasks, [](const Task& t) { return t.kind == task && t.is_overdue; });
-  if (!has_task(exam, task)) exam.tasks.push_back({task, false, ctx.at, ctx.at + ctx.rules().task});
+  if (!has_task(exam, task))
+    exam.tasks.push_back({task, false, ctx.at, ctx.at + ctx.rules().task, {}, newest_item});
   Event& event = record(ctx, exam, EventKind::task_opened, std::string(name_of(task)));
   event.card = card_of(exam);
   event.session = responsible_reader(ctx.state, exam);
+}
+
+void add_result_to_check(Context& ctx, Exam& exam) {
+  add_task_item(ctx, exam, TaskKind::ai_result);
+  open_result_task(ctx, exam);
 }
 
 /// Counts one raise of this hour. @return false: the engine has had its share.
@@ -180,7 +189,7 @@ Answer add_result(Context& ctx, const Exam& found, Finding finding) {
   event.session =
       finding.verdict == Verdict::none ? in_hand_of(exam) : responsible_reader(ctx.state, exam);
   event.card = card_of(exam);
-  if (has_sent_report(exam) && is_news_for(exam, finding)) open_result_task(ctx, exam);
+  if (has_sent_report(exam) && is_news_for(exam, finding)) add_result_to_check(ctx, exam);
   if (levels::compares_identities(ctx.level())) finding.at = ctx.at;
   exam.findings.push_back(std::move(finding));
   return done(exam);
@@ -230,7 +239,7 @@ void show_as_possible(Context& ctx, const Exam& found, const Unmatched& result, 
   if (is_wanted) {
     const bool is_same = result_patient(ctx.state, exam, result.study) == identity::Match::same;
     exam.possible_findings.push_back({result.finding, result.key, is_same});
-    return open_result_task(ctx, exam);
+    return add_result_to_check(ctx, exam);
   }
   std::erase_if(exam.possible_findings, [&](const auto& one) { return one.source == result.key; });
   const bool may_be_late = has_sent_report(exam) && std::ranges::any_of(exam.findings, is_alarming);
@@ -416,7 +425,7 @@ void join_results(Context& ctx, Exam& exam, const Exam& local) {
     return has_sent_report(one) && std::ranges::any_of(other.findings, is_news);
   };
   if (has_task(local, TaskKind::ai_result) || has_missed(exam, local) || has_missed(local, exam))
-    open_result_task(ctx, exam);
+    add_result_to_check(ctx, exam);
   for (const PossibleFinding& one : local.possible_findings) {
     if (!shows_result(exam, one.source) && exam.possible_findings.size() < limits::findings_count)
       exam.possible_findings.push_back(one);

@@ -6,6 +6,7 @@
 
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/omitted_arguments.hpp"
 
 namespace vigie::room {
 namespace {
@@ -64,6 +65,7 @@ void late_images_arrive(Context& ctx, Exam& exam, const Study& before, const Stu
   if (begins || ends) {
     notify_readers(ctx, exam, EventKind::images_added, std::to_string(exam.images));
   }
+  if (has_more) add_task_item(ctx, exam, TaskKind::images_after_report);
   if (begins && is_final(exam.state)) {
     open_task(ctx, exam, TaskKind::images_after_report, ctx.rules().task);
   }
@@ -106,6 +108,7 @@ void notify_readers(Context& ctx, Exam& exam, EventKind kind, const std::string&
 }
 
 void review_removed_images(Context& ctx, Exam& exam) {
+  add_task_item(ctx, exam, TaskKind::images_after_report);
   if (levels::reviews_removed_images(ctx.level()) && is_final(exam.state))
     open_task(ctx, exam, TaskKind::images_after_report, ctx.rules().task);
 }

@@ -6,6 +6,7 @@
 #include "actors/core/room/rules/hazards.hpp"
 #include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/omitted_arguments.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 #include "messages/types/node/report_timeline.hpp"
 #include "messages/types/node/sealed_marks.hpp"
@@ -83,12 +84,12 @@ bool has_new_stop(const Context& ctx, const Exam& exam) {
 void require_text_ack(Context& ctx, Exam& exam) {
   const bool is_first = !has(exam.flags, ExamFlag::unacked_change);
   if (!is_first && has_new_stop(ctx, exam)) return;
+  raise_revision(ctx, exam, RevisionCause::late_text);
   if (is_first) {
     set_flag(exam, ExamFlag::unacked_change, true);
     exam.stops.unacked = Concerns::of(Concern::other);
     exam.late_text.is_only_change = true;
   }
-  ++exam.stops.count;
   record(ctx, exam, EventKind::text_received).card = card_of(exam);
 }
 

@@ -8,19 +8,19 @@
 #include <string_view>
 #include <vector>
 
+#include "actors/core/room/replay/omitted_arguments.hpp"
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/hazards.hpp"
 #include "actors/core/room/rules/late_text.hpp"
+#include "actors/core/room/rules/omitted_arguments.hpp"
+#include "actors/core/room/rules/order_refresh.hpp"
 #include "actors/core/room/rules/reports.hpp"
 #include "messages/types/node/report_timeline.hpp"
 
 namespace vigie::room {
 namespace {
 
-/// A report that was written without knowing these may describe the wrong exam.
-constexpr Concerns bearing_on_report =
-    Concerns::of(Concern::side, Concern::procedure, Concern::modality, Concern::region,
-                 Concern::injection, Concern::patient);
 /// Reading the order does not settle these: a regulator has to ask the hospital.
 constexpr Concerns needing_a_call =
     Concerns::of(Concern::set_aside, Concern::cancellation, Concern::status);
@@ -99,10 +99,12 @@ void require_acknowledgement(Context& ctx, Exam& exam, Concerns concerns, std::s
 void raise_stop(Context& ctx, Exam& exam, Concerns concerns,
                 const std::vector<ChangedValue>& changes) {
   if (concerns.empty()) return;
+  // Otherwise the change is reviewed on the parent exam, or in the shared room.
+  const bool needs_review = !exam.parent && !is_order_refresh(ctx, ctx.proposal.command);
   if (levels::assesses_changes(ctx.level())) {
-    ++exam.stops.count;
+    raise_revision(ctx, exam, RevisionCause::stop);
     exam.stops.all = exam.stops.all | concerns;
-    if (!exam.parent) exam.stops.unreviewed = exam.stops.unreviewed | concerns;
+    if (needs_review) exam.stops.unreviewed = exam.stops.unreviewed | concerns;
   }
   if (stage_of(exam) < ExamState::protocolled) return ask_review_if_needed(ctx, exam);
   std::string names = note_concerns(ctx, exam, concerns, changes);
@@ -111,7 +113,7 @@ void raise_stop(Context& ctx, Exam& exam, Concerns concerns,
   if (needs_acknowledgement(exam, concerns))
     require_acknowledgement(ctx, exam, concerns, std::move(names));
   exam.late_text.refer_at = {};  // this review shows the pending text too
-  if (!exam.parent) request_review(ctx, exam, ctx.rules().task);
+  if (needs_review) request_review(ctx, exam, ctx.rules().task);
 }
 
 /// Without an assessment, every changed value stops the exam.
@@ -156,6 +158,9 @@ Assessment checked_assessment(const Context& ctx, const Exam& exam, const Reques
   if (current.side != newer.side && current.side != Side::none && newer.side != Side::none) {
     stated.add(Impact::stop, Concern::side);
   }
+  if (current.side == Side::none &&
+      are_opposite(current_order(exam).question_side, stated.question_side))
+    stated.add(Impact::stop, Concern::side);
   if (is_other_modality(current.modality, newer.modality))
     stated.add(Impact::stop, Concern::modality);
   return stated;
@@ -181,6 +186,7 @@ void announce_change(Context& ctx, Exam& exam, const Assessment& assessment) {
 }
 
 void update_child(Context& ctx, Exam& child, const Exam& parent, const Assessment& assessment) {
+  const OrderChange change(ctx, child);
   Request newer = parent.request;
   if (child.purpose == Purpose::region) newer.region = child.request.region;
   child.request.sealed = newer.sealed;
@@ -190,6 +196,7 @@ void update_child(Context& ctx, Exam& child, const Exam& parent, const Assessmen
   if (newer.patient_key || levels::compares_identities(ctx.level()))
     ctx.state.set_patient(child.id, newer.patient_key);
   change_and_stop(ctx, child, newer, true, assessment);
+  follow_order(ctx, child, parent);
   announce_change(ctx, child, assessment);
 }
 
@@ -206,11 +213,8 @@ void stop_exam(Context& ctx, Exam& exam, Concerns concerns) {
 void stop_if_unreviewed(Context& ctx, Exam& exam) { stop_exam(ctx, exam, exam.stops.unreviewed); }
 
 void request_review(Context& ctx, Exam& exam, Millis within) {
-  constexpr TaskKind task = TaskKind::review_change;
-  if (has_task(exam, task) && levels::assesses_changes(ctx.level())) {
-    mention(ctx, exam, EventKind::task_opened, std::string(name_of(task))).card = card_of(exam);
-  }
-  open_task(ctx, exam, task, within);
+  (levels::assesses_changes(ctx.level()) ? open_or_repeat_task : open_task)(
+      ctx, exam, TaskKind::review_change, within);
 }
 
 void ask_review_if_needed(Context& ctx, Exam& exam) {
@@ -232,37 +236,10 @@ void clear_unacked(Exam& exam) {
 bool has_changed_since(const Attempt& ctx, const Exam& exam, std::uint32_t revision) {
   if (!levels::assesses_changes(ctx.level()) || revision == 0) return false;
   if (exam.late_text.is_referred) return revision != exam.stops.revision();
-  std::int64_t oldest = exam.stops.revision();
-  for (auto item = exam.timeline.rbegin(); item != exam.timeline.rend() && !is_stop(*item); ++item)
-    oldest -= is_event(*item, EventKind::text_received);
-  return revision < oldest || revision > exam.stops.revision();
-}
-
-std::optional<Reason> changes_since(const Exam& exam, std::uint32_t revision) {
-  if (revision == 0) return std::nullopt;
-  // After the protocol each stop has one item. If any is missing, the request counts as changed.
-  std::int64_t unseen = std::int64_t{exam.stops.revision()} - revision;
-  std::optional<FedTime> since;
-  for (auto item = exam.timeline.rbegin(); item != exam.timeline.rend() && unseen > 0; ++item) {
-    if (is_event(*item, EventKind::procedure_changed)) since = item->at;
-    if (is_stop(*item) || is_event(*item, EventKind::text_received)) --unseen;
-  }
-  if (unseen == 0 && !since) return std::nullopt;
-  std::string names, details;
-  for (const Concern concern : list_of(bearing_on_report)) {
-    const std::string name(name_of(concern));
-    const auto newest = std::find_if(exam.notes.rbegin(), exam.notes.rend(), [&](const Note& n) {
-      return n.event == static_cast<std::uint8_t>(EventKind::procedure_changed) && n.at >= since &&
-             n.text.starts_with(name);
-    });
-    if (newest == exam.notes.rend()) continue;
-    names += (names.empty() ? "" : ",") + name;
-    // A session remembers its answers, so they hold no free text of an order.
-    details +=
-        (details.empty() ? "" : "; ") + (concern == Concern::procedure ? name : newest->text);
-  }
-  if (names.empty()) names = details = name_of(Concern::other);
-  return Reason{Why::request_changed, {names, details}};
+  const std::uint32_t last_stop = levels::assumes_nothing_seen(ctx.level())
+                                      ? exam.revisions.last_stop
+                                      : replay::last_stop_of(exam);
+  return revision < last_stop || revision > exam.stops.revision();
 }
 
 EventKind timeline_kind_of(Concerns concerns) {
@@ -283,10 +260,17 @@ Refusal check(const Attempt& ctx, const AckChange& command) {
   const bool has_other_values = command.modality != current.modality ||
                                 command.side != current.side ||
                                 command.procedure != current.procedure;
-  if (has_revision ? command.revision != found->stops.revision() : has_other_values) {
-    return refuse(Errc::stale, Why::changed_again);
+  if (!has_revision && has_other_values) return refuse(Errc::stale, Why::changed_again);
+  // Without a revision, a command that finds nothing to acknowledge is only a repeat.
+  if (has_revision || has(found->flags, ExamFlag::unacked_change)) {
+    if (auto no = check_revision(ctx, *found, command.revision, RevisionUse::acknowledgement))
+      return no;
   }
-  if (!has(found->flags, ExamFlag::unacked_change)) return done_again(*found);
+  // A colleague's acknowledgement does not show the change to this reader.
+  const bool is_news_to_reader = ctx.role == Role::reader && levels::binds_texts(ctx.level()) &&
+                                 has_exam(ctx, *found) &&
+                                 !differences(order_shown_to(*found, ctx.by), *found).empty();
+  if (!has(found->flags, ExamFlag::unacked_change) && !is_news_to_reader) return done_again(*found);
   if (!has_exam(ctx, *found)) return with_state(refuse(Errc::not_holder), *found);
   return {};
 }
@@ -298,8 +282,11 @@ Answer on_ack_change(Context& ctx, const AckChange&) {
   Event& event = record(ctx, exam, EventKind::change_acked);
   event.card = card_of(exam);
   event.session = responsible_reader(ctx.state, exam);
+  if (ctx.role == Role::reader) note_shown(ctx, exam, ctx.by);
   close_task(ctx, exam, TaskKind::ack_change);
-  return done(exam);
+  Answer answer = done(exam);
+  if (is_final(exam.state) && is_report_suspended(exam)) explain(answer, Why::report_outdated);
+  return answer;
 }
 
 }  // namespace vigie::room

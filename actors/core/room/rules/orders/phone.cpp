@@ -2,6 +2,7 @@
 // requests that turn out to be one.
 #include <algorithm>
 
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/filing.hpp"
 #include "actors/core/room/rules/hazards.hpp"
@@ -24,6 +25,7 @@ void add_all(Names& have, const Names& more, std::size_t count_max) {
 /// What the order says that was not said on the phone.
 void take_request(Context& ctx, Exam& exam, const Request& order, bool was_phoned,
                   const Assessment& assessment) {
+  OrderChange change(ctx, exam);
   Request& r = exam.request;
   const bool stays = was_phoned && levels::keeps_caller_notes(ctx.level());
   const bool is_said = !r.procedure.empty() && r.procedure != order.procedure;
@@ -31,6 +33,7 @@ void take_request(Context& ctx, Exam& exam, const Request& order, bool was_phone
   add_all(r.accessions, order.accessions, limits::accessions_count);
   add_all(r.studies, order.studies, limits::studies_count);
   const std::string former_payload = r.sealed;
+  const Side side_before = r.side;
   if (!order.sealed.empty()) r.sealed = order.sealed;
   const bool applies_newest = levels::applies_newest_order(ctx.level());
   if (applies_newest && stage_of(exam) >= ExamState::protocolled) {
@@ -50,6 +53,10 @@ void take_request(Context& ctx, Exam& exam, const Request& order, bool was_phone
   if (r.age_class == AgeClass::unknown) r.age_class = order.age_class;
   record_hazards(ctx, exam, assessment);
   change_chart(ctx, exam, order.patient_key, assessment, former_payload);
+  // A caller's words always differ from the order's code.
+  const bool is_call_unassessed = was_phoned && assessment.impact == Impact::unassessed;
+  change.record(is_call_unassessed && r.side == side_before ? Assessment{Impact::quiet}
+                                                            : assessment);
   add_order_text(ctx, exam, former_payload, assessment);
 }
 

@@ -69,6 +69,9 @@ Answer on_note_refused_order(Context& ctx, const NoteRefusedOrder& command) {
 }
 
 Answer on_clear_refused_orders(Context& ctx, const ClearRefusedOrders& command) {
+  // Without `through` a person would clear nothing, and not learn why.
+  if (!command.through && ctx.role != Role::node && levels::assumes_nothing_seen(ctx.level()))
+    return refuse(Errc::bad_value, Why::field_bad, {"through"});
   std::vector<Memo> cleared;
   for (const Memo* memo : ctx.state.memos_of(command.hospital, MemoKind::refused_order)) {
     const bool is_shown = memo->revision <= command.through && listed_refusal(*memo);

@@ -7,6 +7,7 @@
 #include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/late_text.hpp"
 #include "actors/core/room/rules/notices.hpp"
+#include "actors/core/room/rules/omitted_arguments.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 
 namespace vigie::room {
@@ -100,6 +101,7 @@ Answer on_claim(Context& ctx, const Claim&) {
   exam.claimed_until = ctx.at + ctx.rules().claim_lease;
   if (exam.state == ExamState::in_regulation) return done(exam);  // a renewal
   mark_shown(exam);
+  record_regulators_revision(ctx, exam);
   drop_late_text(ctx, exam);
   exam.regulator = ctx.by;
   exam.regulator_session = ctx.proposal.session;
@@ -204,8 +206,7 @@ Refusal check(const Attempt& ctx, const Accept& command) {
   if (are_too_long(ctx, command.instructions))
     return refuse(Errc::too_large, Why::instructions_size);
   const Exam& before = *ctx.state.exams().find(command.exam);
-  if (has_changed_since(ctx, before, command.revision))
-    return refuse(Errc::stale, Why::order_changed);
+  if (auto no = check_revision(ctx, before, command.revision, RevisionUse::protocol)) return no;
   const Modality modality = accepted_modality(before, command);
   if (modality == Modality::us) return refuse(Errc::modality_excluded);
   if (modality == Modality::unknown) return refuse(Errc::bad_value, Why::modality_missing);
@@ -242,6 +243,7 @@ Answer on_accept(Context& ctx, const Accept& command) {
   instruct_first_protocol(ctx, exam);
   close_task(ctx, exam, TaskKind::urgency_asked);
   if (command.revision != 0) mark_shown(exam);
+  record_regulators_revision(ctx, exam);
   stop_if_unreviewed(ctx, exam);
   update_text_ack(ctx, exam);
   images_came_before(ctx, exam);
@@ -270,9 +272,7 @@ Refusal check(const Attempt& ctx, const ReviseProtocol& command) {
   if (!protocol) return refuse(Errc::unknown_protocol, Why::protocol, {command.protocol});
   if (are_too_long(ctx, command.instructions))
     return refuse(Errc::too_large, Why::instructions_size);
-  if (has_changed_since(ctx, *ctx.exam, command.revision))
-    return refuse(Errc::stale, Why::order_changed);
-  return {};
+  return check_revision(ctx, *ctx.exam, command.revision, RevisionUse::protocol);
 }
 
 Answer on_revise_protocol(Context& ctx, const ReviseProtocol& command) {

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <span>
 
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/filing.hpp"
 #include "actors/core/room/rules/hazards.hpp"
@@ -200,6 +201,7 @@ ExamId create(Context& ctx, const Submit& command, std::size_t i, std::uint16_t 
   if (assessment.impact == Impact::stop) exam.stops.unreviewed = assessment.concerns;
   record_hazards(ctx, exam, assessment);
   record_vital_cue(ctx, exam, assessment);
+  record_first_order(ctx, exam, assessment);
   Exam& kept = ctx.state.insert_exam(std::move(exam));
   has(kept.flags, ExamFlag::announced) ? keep_announced(ctx, kept)
                                        : begin(ctx, kept, command.twins, i);
@@ -243,6 +245,7 @@ void announce_urgency(Context& ctx, Exam& exam) {
 void amend_request(Context& ctx, Exam& exam, const Request& r, const Assessment& stated,
                    bool has_looked = false, bool is_side_final = false) {
   const Assessment assessment = checked_assessment(ctx, exam, r, stated);
+  OrderChange change(ctx, exam);
   record_hazards(ctx, exam, assessment);
   record_vital_cue(ctx, exam, assessment);
   const bool applies_newest = levels::applies_newest_order(ctx.level());
@@ -287,6 +290,7 @@ void amend_request(Context& ctx, Exam& exam, const Request& r, const Assessment&
   } else if (assessment.impact == Impact::stop) {
     stop_exam(ctx, exam, assessment.concerns);
   }
+  change.record(assessment);
   announce_change(ctx, exam, assessment);
   if (applies_newest) update_children(ctx, exam, assessment);
   if (changes_filing) resend_for_filing(ctx, exam, was_filed);

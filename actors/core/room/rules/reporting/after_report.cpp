@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/core/room/rules/context.hpp"
+#include "actors/core/room/rules/omitted_arguments.hpp"
 #include "actors/core/room/rules/reports.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
 
@@ -18,6 +19,7 @@ void settle_critical(Context& ctx, Exam& exam) {
 void record_result_call(Context& ctx, Exam& exam, const TellResult& call) {
   note(ctx, exam, EventKind::result_told, call.to + ": " + call.text);
   record(ctx, exam, EventKind::result_told, call.to);
+  exam.was_result_phoned = levels::binds_texts(ctx.level());
 }
 
 }  // namespace
@@ -42,7 +44,8 @@ Answer on_tell_result(Context& ctx, const TellResult& command) {
   record_result_call(ctx, exam, command);
   if (marked.id != exam.id) record_result_call(ctx, marked, command);
   const bool settles = levels::settles_critical_by_call(ctx.level());
-  bool is_all_told = !settles || !command.seen || newest_result(marked) <= command.seen;
+  const LogIndex seen = results_phoned(ctx, marked, command.seen);
+  bool is_all_told = !settles || !seen || newest_result(marked) <= seen;
   if (is_all_told) {
     exam.open_by = {};
     close_task(ctx, exam, TaskKind::call_hospital);

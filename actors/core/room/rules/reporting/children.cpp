@@ -4,6 +4,7 @@
 // its parent instead of a hospital. shared_readings.hpp says what then becomes of its text.
 #include <algorithm>
 
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
@@ -42,6 +43,7 @@ Exam child_of(const Context& ctx, const Exam& parent, const AskRead& command) {
                        command.purpose == Purpose::supervision;
   child.request = parent.request;
   child.request.key = {};
+  if (!parent.orders.empty()) child.orders = {{1, current_order(parent)}};
   child.answers = parent.answers;
   child.origin_site = ctx.proposal.door;
   const bool follows = levels::follows_parent(ctx.level());
@@ -161,7 +163,11 @@ void child_was_read(Context& ctx, Exam& child) {
       answered_reader(ctx, parent, child);
   // A text that arrived during this review needs the next one.
   const auto is_unreviewed = [&](const Report& held) {
-    return !held.settled && needs_supervision(ctx.state, parent, held.author, held);
+    // After an answer that approves nothing, it is for the author to send the text again.
+    const bool was_shown =
+        levels::requires_countersignature(ctx.level()) &&
+        (held.index.value <= child.epoch.index || held.kind == ReportKind::withdrawal);
+    return !held.settled && !was_shown && needs_supervision(ctx.state, parent, held.author, held);
   };
   if (child.purpose == Purpose::supervision && is_final(parent.state) &&
       std::ranges::any_of(parent.held_texts, is_unreviewed))

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/late_reports.hpp"
@@ -28,7 +29,8 @@ std::optional<Report> first_report_draft(const State& state, const Exam& exam) {
   // A text that was forwarded after an outage is stored as a late report.
   const Report* newest = nullptr;
   for (const Report* text : texts_to_review(exam)) {
-    if (text->kind == ReportKind::late && lacks_own_text(state, exam, text->text)) continue;
+    const bool is_unusable = is_outdated(*text, exam) || lacks_own_text(state, exam, text->text);
+    if (text->kind == ReportKind::late && is_unusable) continue;
     const bool is_readers = text->author == (exam.reader ? exam.reader : exam.last_reader);
     if (text->kind == ReportKind::preliminary || is_readers) newest = text;
   }
@@ -40,8 +42,10 @@ std::optional<Report> first_report_draft(const State& state, const Exam& exam) {
   const bool is_whole_report = !exam.regions.empty() && newest->kind != ReportKind::late;
   if (!is_whole_report) return with_regions(state, copy, std::move(draft));
   const RegionText* main = main_text(exam);
-  if (!main) return std::nullopt;
-  const auto region = std::ranges::find_if(exam.regions, &RegionText::awaits_review);
+  if (!main || is_outdated(main->text, exam)) return std::nullopt;
+  const auto region = std::ranges::find_if(exam.regions, [&](const RegionText& one) {
+    return one.awaits_review && !is_outdated(one.text, exam);
+  });
   const bool is_for_region =
       region != exam.regions.end() && !is_supervised(state, exam, main->text.author);
   if (is_for_region && main->text.kind == ReportKind::preliminary) return std::nullopt;
@@ -85,13 +89,26 @@ std::optional<Report> revision_draft(const State& state, const Exam& exam) {
   return draft;
 }
 
+/// A reviewer who took the review after the order changed would take the draft for a text about the
+/// new order. They get it once they have acknowledged the change.
+bool hides_change(const Exam& review, const Exam& exam, const Report& draft) {
+  if (!has(review.flags, ExamFlag::unacked_change)) return false;
+  const auto is_unknown_to_reviewer = [&](const Report* text) {
+    return is_outdated(*text, exam) && text->basis.order != order_shown_to(review, review.reader);
+  };
+  return is_open(exam) ? is_unknown_to_reviewer(&draft)
+                       : std::ranges::any_of(texts_to_review(exam), is_unknown_to_reviewer);
+}
+
 /// The reviewer was shown these texts, and their own replaces them.
 void settle_reviewed_texts(Exam& exam, const Report& draft) {
   if (is_final(exam.state)) {
     // The draft of an unsplit exam has only one author's correction.
-    for (Report& held : exam.held_texts)
+    for (Report& held : exam.held_texts) {
+      if (held.kind == ReportKind::withdrawal) continue;  // no draft has it
       held.settled |= held.kind != ReportKind::correction || held.author == draft.author ||
                       !exam.regions.empty();
+    }
     std::erase_if(exam.held_texts, [&](const Report& held) { return held.text == draft.text; });
     return;
   }
@@ -119,6 +136,8 @@ void sign_first_report(Context& ctx, Exam& exam, const Exam& review, Report repo
 void sign_for_author(Context& ctx, Exam& exam, const Exam& review, Report text,
                      const Report& draft) {
   text.kind = draft.kind;
+  text.basis.handed_over = draft.basis.handed_over;
+  note_shown(ctx, exam, text.author);
   settle_reviewed_texts(exam, draft);
   if (exam.countersignatures.size() >= countersignatures_max)
     exam.countersignatures.erase(exam.countersignatures.begin());
@@ -141,13 +160,15 @@ std::optional<Report> draft_to_countersign(const State& state, const Exam& revie
   auto draft = is_open(*exam)          ? first_report_draft(state, *exam)
                : is_final(exam->state) ? revision_draft(state, *exam)
                                        : std::nullopt;
-  if (draft) draft->index = newest_text(*exam);
+  if (!draft || hides_change(review, *exam, *draft)) return std::nullopt;
+  draft->index = newest_text(*exam);
   return draft;
 }
 
 Answer countersign(Context& ctx, Exam& review, Report text, const Sign& command) {
   const auto draft = draft_to_countersign(ctx.state, review);
-  const bool is_admitted = admission_of(ctx, review, text, command.revision) == Admission::sent;
+  const TextSource source = source_of(ctx, command);
+  const bool is_admitted = admission_of(ctx, review, text, source) == Admission::sent;
   if (is_admitted && draft && draft->index == command.countersigns) {
     Exam& exam = ctx.state.edit_exam(review.parent);
     mark_answers_read(ctx, exam, Role::reader, command.seen);
@@ -160,7 +181,7 @@ Answer countersign(Context& ctx, Exam& review, Report text, const Sign& command)
                  : hold_unsent(ctx, review, std::move(text), Errc::wrong_state,
                                {Why::cannot_countersign});
   }
-  return admit_report(ctx, review, std::move(text), command.revision);
+  return admit_report(ctx, review, std::move(text), source);
 }
 
 bool is_countersignature(const Exam& parent, const Report& answer) {

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/core/room/replay/omitted_arguments.hpp"
+#include "actors/core/room/rules/bases.hpp"
+#include "actors/core/room/rules/omitted_arguments.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
 
 namespace vigie::room {
@@ -10,7 +13,6 @@ namespace {
 
 constexpr std::string_view finding_separator = " ; ";
 constexpr std::size_t critical_marks_max = 16;
-constexpr Millis time_to_notice = 1_min;
 
 bool is_same_mark(const CriticalMark& one, const CriticalMark& other) {
   return one.finding == other.finding && one.text == other.text;
@@ -30,13 +32,9 @@ void list_unsettled_findings(Exam& exam) {
   if (!findings.empty()) exam.critical = std::move(findings);
 }
 
-bool was_shown(const Context& ctx, const CriticalMark& mark, const CriticalMark& oldest_open,
-               LogIndex seen) {
-  if (seen) return mark.index <= seen;
-  if (ctx.role == Role::reader) return mark.author == ctx.by;
-  if (mark.index == oldest_open.index || mark.finding == oldest_open.finding) return true;
-  // A client that does not state what it showed may be answering only the earlier finding.
-  return ctx.at >= mark.at + time_to_notice;
+/// A reader who states nothing speaks of their own findings.
+bool was_shown(const Context& ctx, const CriticalMark& mark, LogIndex seen, bool is_stated) {
+  return !is_stated && ctx.role == Role::reader ? mark.author == ctx.by : mark.index <= seen;
 }
 
 void add_mark(Context& ctx, Exam& exam, CriticalMark mark) {
@@ -104,18 +102,17 @@ void raise_mark(Context& ctx, Exam& reading, const Report& text, MarkedText as) 
 }
 
 bool settle_shown_marks(const Context& ctx, Exam& exam, LogIndex seen) {
-  const auto oldest_open = std::ranges::find(exam.critical_marks, false, &CriticalMark::is_settled);
-  for (auto mark = oldest_open; mark != exam.critical_marks.end(); ++mark)
-    mark->is_settled |= was_shown(ctx, *mark, *oldest_open, seen);
+  const LogIndex through = results_seen(ctx, exam, seen, TaskKind::critical_result);
+  if (!through && ctx.role != Role::reader) replay::settle_noticed_marks(ctx, exam);
+  for (CriticalMark& mark : exam.critical_marks)
+    mark.is_settled |= was_shown(ctx, mark, through, static_cast<bool>(seen));
   list_unsettled_findings(exam);
   return std::ranges::all_of(exam.critical_marks, &CriticalMark::is_settled);
 }
 
 Answer repeat_newer_mark(Context& ctx, Exam& exam) {
   record(ctx, exam, EventKind::critical_raised);
-  Answer answer = done(*ctx.exam);
-  explain(answer, Why::newer_result);
-  return answer;
+  return done_in_part(*ctx.exam, Why::newer_result);
 }
 
 void join_marks(Context& ctx, Exam& exam, const Exam& local) {
@@ -129,6 +126,8 @@ void join_marks(Context& ctx, Exam& exam, const Exam& local) {
       continue;
     }
     mark.index = ctx.index;
+    if (levels::binds_texts(ctx.level()) && differs_from_local(ctx.state, exam, local))
+      mark.revision = 0;
     add_mark(ctx, exam, std::move(mark));
   }
 }

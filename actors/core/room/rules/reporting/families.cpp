@@ -3,6 +3,7 @@
 #include <tuple>
 
 #include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/omitted_arguments.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
 
 namespace vigie::room {
@@ -49,6 +50,9 @@ void update_family(Context& ctx, Exam& parent) {
     open_task(ctx, parent, TaskKind::new_report, ctx.rules().task);
   if (!is_ended_unread(parent.state) && !std::ranges::all_of(parent.held_texts, &Report::settled)) {
     open_task(ctx, parent, TaskKind::unsent_revision, ctx.rules().task);
+    const auto is_new = [&](const Report& one) { return !one.settled && one.index == ctx.index; };
+    if (std::ranges::any_of(parent.held_texts, is_new))
+      add_task_item(ctx, parent, TaskKind::unsent_revision);
   } else if (is_final(parent.state)) {
     close_task(ctx, parent, TaskKind::unsent_revision);
     cancel_child(ctx, parent, Purpose::supervision);

@@ -3,6 +3,7 @@
 // Nothing of it is refused: the door forgets it once it is in here.
 #include <algorithm>
 
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
@@ -17,7 +18,7 @@ Report late_report(const Context& ctx, const FileReport& command) {
       [&](const auto& c) {
         Epoch epoch;
         if constexpr (requires { c.epoch; }) epoch = c.epoch;
-        Report report = make_report(ctx, c.report, epoch, c.text);
+        Report report = make_report(ctx, c, epoch);
         if (levels::marks_any_report_critical(ctx.level())) report.critical = c.critical;
         return report;
       },
@@ -53,7 +54,9 @@ bool was_held(Level level, const Exam* exam, const FileReport& command, const Re
   if (revises_child && levels::tracks_answers(level)) return false;
   const auto revision = std::visit([](const auto& c) { return c.revision; }, command.report);
   return exam && std::ranges::any_of(exam->held_texts, [&](const Report& held) {
-           return held.id == text.id && held.text == text.text && changes_since(*exam, revision);
+           return held.id == text.id && held.text == text.text &&
+                  held.basis.order == text.basis.order &&
+                  unseen_changes(level, *exam, held, revision);
          });
 }
 
@@ -85,10 +88,12 @@ Answer on_file_report(Context& ctx, const FileReport& command) {
   theirs.door = ctx.door;
   theirs.written = command.written;
   theirs.written_revision = command.revision;
+  theirs.written_images = command.images;
+  const Report written = late_report(theirs, command);  // with its author's basis
   const auto is_done = [&] {
     const Exam* exam = ctx.state.exams().find(id);
     return is_there(ctx.state, exam, command) || is_replaced(exam, command) ||
-           was_held(ctx.level(), exam, command, late);
+           was_held(ctx.level(), exam, command, written);
   };
   Answer answer;
   if (!is_done()) {
@@ -98,7 +103,9 @@ Answer on_file_report(Context& ctx, const FileReport& command) {
   if (is_overtaken && levels::keeps_overtaken_texts(ctx.level())) {
     keep_overtaken(ctx, id, late_report(theirs, command));
   }
-  if (!is_done() && answer.reason.why != Why::awaits_review) {
+  const bool awaits_senior =
+      answer.reason.why == Why::awaits_review || answer.reason.why == Why::withdrawal_needs_senior;
+  if (!is_done() && !awaits_senior) {
     const Exam* exam = ctx.state.exams().find(id);
     Report stored = late_report(theirs, command);
     if (drops_report_of_erased(ctx, id)) {
@@ -106,12 +113,14 @@ Answer on_file_report(Context& ctx, const FileReport& command) {
     } else if (!exam) {
       park_report(theirs, id, std::move(stored));
     } else {
-      answer = keep_late(theirs, ctx.state.edit_exam(id), std::move(stored));
+      const auto source = [&](const auto& c) { return source_of(theirs, c); };
+      answer = admit_as_late(theirs, ctx.state.edit_exam(id), std::move(stored),
+                             std::visit(source, command.report));
     }
   }
   // That reply may be lost, so an addendum or correction becomes its author's task.
   if (std::holds_alternative<ReviseReport>(command.report) &&
-      was_held(ctx.level(), ctx.state.exams().find(id), command, late)) {
+      was_held(ctx.level(), ctx.state.exams().find(id), command, written)) {
     Report& held = *std::ranges::find(ctx.state.edit_exam(id).held_texts, late.id, &Report::id);
     if (held.settled) held.index = ctx.index;  // a review that began meanwhile did not show it
     held.settled = false;

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "actors/core/room/rules/omitted_arguments.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
 
 namespace vigie::room {
@@ -29,6 +30,17 @@ std::vector<const Report*> unsettled_parked(const State& state, ExamId exam) {
       reports.push_back(&slot.record.report);
     }
   }
+  return reports;
+}
+
+std::vector<const Report*> disputed_reports(const State& state, const Exam& exam) {
+  if (!is_final(exam.state)) return {};
+  std::vector<const Report*> reports = unsettled_parked(state, exam.id);
+  for (const Report& report : exam.reports) {
+    if (is_unsettled_late(report)) reports.push_back(&report);
+  }
+  std::erase_if(reports,
+                [&](const Report* one) { return !is_signed_by_another(exam, one->author); });
   return reports;
 }
 
@@ -65,26 +77,24 @@ void add_to_stand_in(const State& state, const ParkedReport& parked, Exam& exam)
   exam.state = ExamState::closed;
   exam.flags = ExamFlag::late_report;
   exam.reports.emplace_back(parked.report).kind = ReportKind::late;
-  if (!exam.tasks.empty() && exam.tasks.front().since <= parked.report.at) return;
-  const FedTime due = parked.report.at + state.directory().rules.task;
-  exam.tasks = {{TaskKind::settle_late, due <= state.scalars().at, parked.report.at, due}};
+  const FedTime since = std::ranges::min(exam.reports, {}, &Report::at).at;
+  const FedTime due = since + state.directory().rules.task;
+  exam.tasks = {{TaskKind::settle_late, due <= state.scalars().at, since, due}};
+  if (exam.reports.size() > 1 && levels::assumes_nothing_seen(state.scalars().level))
+    exam.tasks.front().newest_item = std::ranges::max(exam.reports, {}, &Report::index).index;
 }
 
 }  // namespace
 
 bool has_disputed_report(const State& state, const Exam& exam) {
-  if (!is_final(exam.state)) return false;
-  const auto is_disputed = [&](const Report& report) {
-    return is_unsettled_late(report) && is_signed_by_another(exam, report.author);
-  };
-  return std::ranges::any_of(exam.reports, is_disputed) ||
-         std::ranges::any_of(unsettled_parked(state, exam.id), [&](const Report* report) {
-           return is_signed_by_another(exam, report->author);
-         });
+  return !disputed_reports(state, exam).empty();
 }
 
 void update_late_report_task(Context& ctx, const Exam& found) {
-  const bool is_needed = has_disputed_report(ctx.state, found);
+  const std::vector<const Report*> disputed = disputed_reports(ctx.state, found);
+  const bool is_needed = !disputed.empty();
+  if (std::ranges::contains(disputed, ctx.index, &Report::index))
+    add_task_item(ctx, ctx.state.edit_exam(found.id), TaskKind::settle_late);
   if (is_needed == has_task(found, TaskKind::settle_late)) return;
   Exam& exam = ctx.state.edit_exam(found.id);
   if (is_needed) {
@@ -173,11 +183,12 @@ Answer obey_without_exam(Context& ctx, const SettleLate& command) {
 }
 
 Refusal check_closed(const Attempt& ctx, const CloseTask& command) {
-  const bool is_task =
-      command.task == TaskKind::settle_late && closed_exam_with_task(ctx.state, command.exam);
-  if (!is_task) return refuse(Errc::unknown_exam);
+  if (command.task != TaskKind::settle_late) return refuse(Errc::unknown_exam);
+  const auto closed = closed_exam_with_task(ctx.state, command.exam);
+  if (!closed) return refuse(Errc::unknown_exam);
   if (!is_reason(command.reason)) return refuse_reason();
-  return ctx.role == Role::duty_head ? Refusal{} : refuse(Errc::unauthorised);
+  if (ctx.role != Role::duty_head) return refuse(Errc::unauthorised);
+  return check_items_seen(closed->tasks.front(), command.seen);
 }
 
 Answer obey_without_exam(Context& ctx, const CloseTask& command) {

@@ -6,6 +6,8 @@
 #include <array>
 #include <utility>
 
+#include "actors/core/room/replay/level_12.hpp"
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
@@ -16,12 +18,6 @@ namespace vigie::room {
 namespace {
 
 constexpr std::string_view addendum_line = "\n\nADDENDUM\n";
-
-std::string region_title(Region region) {
-  constexpr std::array names = {"",       "TÊTE",   "COU",         "THORAX", "ABDOMEN ET PELVIS",
-                                "RACHIS", "MEMBRE", "CORPS ENTIER"};
-  return std::string(region_title_start) + names.at(static_cast<std::size_t>(region));
-}
 
 /// Two readings of one region, such as two limbs, are numbered.
 std::string title_of(const Exam& exam, const RegionText& one) {
@@ -37,25 +33,12 @@ std::string doctor_name(const State& state, PersonId id) {
   return person->name + " (RPPS " + (person->rpps.empty() ? "inconnu" : person->rpps) + ')';
 }
 
-bool is_outdated(const State& state, const Exam& exam, const RegionText& region) {
-  if (has_event(exam, EventKind::procedure_changed, region.text.index)) return true;
-  // An imported text has the index of its import, which does not say when it was written. But its
-  // signed child exam still has the request of that time.
-  const Exam* child = state.exams().find(region.reading);
-  if (!child || !has_event(*child, EventKind::exam_imported)) return false;
-  const Report* answer = answer_of(*child);
-  const bool is_as_signed =
-      answer && answer->index == region.text.index && answer->at == region.text.at;
-  return is_as_signed && has_event(exam, EventKind::procedure_changed) &&
-         is_other_exam(state, exam, *child);
-}
-
 std::string region_section(const State& state, const Exam& exam, const RegionText& region) {
   std::string heading = title_of(exam, region) + std::string(region_reader_label) +
                         doctor_name(state, region.text.author);
   if (region.edited_by) heading += " - RELECTURE : " + doctor_name(state, region.edited_by);
   if (region.text.kind == ReportKind::preliminary) heading += provisional_region_label;
-  if (is_outdated(state, exam, region)) heading += outdated_region_label;
+  if (replay::is_outdated_region(state, exam, region)) heading += outdated_region_label;
   return heading + '\n' + std::string(without_blank_ends(region.text.text));
 }
 
@@ -91,7 +74,10 @@ void collect_earlier_texts(const State& state, Exam& exam, ExamId except = {}) {
   for (const Report& text : exam.reports) {
     const bool stands = is_open(exam) ? text.kind == ReportKind::preliminary && !text.settled
                                       : is_version(text.kind);
-    if (!stands) continue;
+    // A local room's preliminary report can be a whole one, whose regions arrive by themselves.
+    const bool is_composed =
+        text.basis.is_set && is_open(exam) && region_blocks(text.text).size() > 1;
+    if (!stands || is_composed) continue;
     Report& main = region_slot(exam, {}).text;
     if (text.kind == ReportKind::addendum) {
       append_addendum(main, text);
@@ -107,20 +93,65 @@ void collect_earlier_texts(const State& state, Exam& exam, ExamId except = {}) {
   }
 }
 
-std::string missing_regions(const State& state, const Exam& exam) {
-  std::string missing(main_text(exam) ? "" : other_regions_title);
-  for (const Exam* child : region_readings(state, exam)) {
-    if (is_open(*child) && std::ranges::count(exam.regions, child->id, &RegionText::reading) == 0)
-      missing += (missing.empty() ? "" : ", ") + region_title(child->request.region);
-  }
-  return missing;
+void add_title(std::string& titles, std::string_view title) {
+  (titles += titles.empty() ? "" : ", ") += title;
 }
 
-/// The region to which a text without a heading belongs.
+std::string regions_being_read(const State& state, const Exam& exam) {
+  const RegionText* main = main_text(exam);
+  const bool has_main = main && !(is_open(exam) && is_outdated(main->text, exam));
+  std::string titles(has_main ? "" : other_regions_title);
+  for (const Exam* child : region_readings(state, exam)) {
+    if (is_open(*child) && std::ranges::count(exam.regions, child->id, &RegionText::reading) == 0)
+      add_title(titles, region_title(child->request.region));
+  }
+  return titles;
+}
+
+/// T75: those whose text is outdated, and those that the main text left to a reading that ended.
+std::string regions_not_covered(const State& state, const Exam& exam) {
+  const RegionText* main = main_text(exam);
+  Set<Region> left = main ? main->text.basis.handed_over : Set<Region>{}, covered;
+  for (const RegionText& one : exam.regions) {
+    if (one.reading) (is_outdated(one.text, exam) ? left : covered).add(one.region);
+  }
+  for (const Exam* child : region_readings(state, exam)) {
+    if (is_open(*child)) covered.add(child->request.region);
+  }
+  const bool lacks_main = main && !is_open(exam) && is_outdated(main->text, exam);
+  std::string titles(lacks_main ? other_regions_title : "");
+  for (auto region = Region::head; region <= Region::whole_body;
+       region = Region(std::to_underlying(region) + 1)) {
+    if (left.without(covered).contains(region)) add_title(titles, region_title(region));
+  }
+  // One of two readings of a region, such as two limbs.
+  for (const RegionText& one : exam.regions) {
+    if (awaits_author(exam, one) && covered.contains(one.region))
+      add_title(titles, title_of(exam, one));
+  }
+  return titles;
+}
+
+/// Empty if the report covers every region.
+std::string notice_of_gaps(const State& state, const Exam& exam) {
+  const std::string awaited = regions_being_read(state, exam),
+                    lost = regions_not_covered(state, exam);
+  std::string notice = awaited.empty() ? "" : std::string(incomplete_notice) + awaited + '.';
+  if (lost.empty()) return notice;
+  notice = notice.empty() ? std::string(incomplete_headline) : notice + ' ';
+  return notice + std::string(uncovered_label) + lost + '.';
+}
+
+/// The region to which a text without a heading belongs: the author's first one that the report
+/// has, or else their first outdated one.
 ExamId own_reading(const Exam& exam, PersonId author) {
-  const auto own = std::ranges::find_if(
-      exam.regions, [&](const RegionText& one) { return one.text.author == author; });
-  return own == exam.regions.end() ? ExamId{} : own->reading;
+  for (const bool is_left_out : {false, true}) {
+    for (const RegionText& one : exam.regions) {
+      if (one.text.author == author && is_outdated(one.text, exam) == is_left_out)
+        return one.reading;
+    }
+  }
+  return {};
 }
 
 /// An editor that is filled from the last whole version lacks the region's addenda.
@@ -154,6 +185,9 @@ std::string common_findings(std::string_view one, std::string_view other) {
 void edit_region(RegionText& region, std::string_view words, const Report& by) {
   region.text.text = words;
   region.text.index = by.index;
+  region.text.basis.order = by.basis.order;
+  region.text.basis.images = by.basis.images;
+  if (by.basis.is_set) region.text.settled = false;
   region.edited_by = by.author == region.text.author ? PersonId{} : by.author;
 }
 
@@ -162,7 +196,8 @@ void edit_region(RegionText& region, std::string_view words, const Report& by) {
 std::string distribute_blocks(Exam& exam, ExamId own, const Report& text, bool may_edit) {
   std::string words;
   std::vector<ExamId> handled = {own};
-  const std::string whole = without_incomplete_notice(text.text);
+  const std::string whole = text.basis.is_set ? std::string(without_notice_line(text.text))
+                                              : without_incomplete_notice(text.text);
   for (const RegionBlock& block : region_blocks(whole)) {
     const auto region = std::ranges::find_if(
         exam.regions, [&](const RegionText& one) { return title_of(exam, one) == block.title(); });
@@ -178,7 +213,15 @@ std::string distribute_blocks(Exam& exam, ExamId own, const Report& text, bool m
         continue;
       }
     }
-    append_paragraph(words, block.text);
+    // Without its heading, a colleague's finding would stand under this author's name.
+    const bool is_own =
+        block.heading.empty() || (region != exam.regions.end() && region->reading == own);
+    if (is_own || !text.basis.is_set) {
+      append_paragraph(words, block.text);
+    } else {
+      append_paragraph(words, std::string(quotation_mark) + std::string(block.heading) + '\n' +
+                                  std::string(block.text));
+    }
   }
   return words;
 }
@@ -202,7 +245,10 @@ void store_main_text(Exam& exam, Report text) {
   RegionText& main = region_slot(exam, {});
   // The same text must not become newer than its review, unless it confirms a changed request.
   const bool is_repeat = main.text.text == text.text && main.text.critical == text.critical &&
-                         !has_event(exam, EventKind::procedure_changed, main.text.index);
+                         is_for_same_exam(exam, main.text, text);
+  // The same words do not cover a region whose reading has been cancelled since.
+  if (main.text.text == text.text)
+    text.basis.handed_over = text.basis.handed_over | main.text.basis.handed_over;
   if (is_repeat && main.text.index) text.index = main.text.index;
   main = {{}, Region::unknown, std::move(text)};
 }
@@ -212,11 +258,14 @@ void store_edited_report(Exam& exam, const Report& text, PersonId author) {
   const ExamId reading = own_reading(exam, author);
   const std::string words = distribute_blocks(exam, reading, text, true);
   RegionText& own = region_slot(exam, reading);
+  // A correction that adds to the main text may cover what that had left out.
+  if (!is_open(exam) && !words.empty() && words != own.text.text) own.text.basis.handed_over = {};
   if (!words.empty()) edit_region(own, words, text);
   own.text.critical = own_findings(exam, own, text.critical);
   own.text.kind = ReportKind::final_;
   for (RegionText& region : exam.regions) {
-    if (is_open(exam) && std::exchange(region.awaits_review, false)) region.edited_by = text.author;
+    const bool was_in_draft = is_open(exam) && !is_outdated(region.text, exam);
+    if (was_in_draft && std::exchange(region.awaits_review, false)) region.edited_by = text.author;
   }
 }
 
@@ -229,15 +278,44 @@ void store_addendum(Exam& exam, Report text, PersonId author) {
 
 }  // namespace
 
+std::string region_title(Region region) {
+  constexpr std::array names = {"",       "TÊTE",   "COU",         "THORAX", "ABDOMEN ET PELVIS",
+                                "RACHIS", "MEMBRE", "CORPS ENTIER"};
+  return std::string(region_title_start) + names.at(static_cast<std::size_t>(region));
+}
+
 void append_addendum(Report& text, const Report& addendum) {
   text.text += std::string(addendum_line) + addendum.text;
   add_finding(text.critical, addendum.critical);
+  // Together they fit no order, until a radiologist confirms them.
+  OrderBasis added = addendum.basis.order;
+  added.doubts = text.basis.order.doubts;
+  added.modality = text.basis.order.modality;
+  if (text.basis.is_set && addendum.basis.is_set && added != text.basis.order)
+    text.basis.order.unknown.add(Concern::other);
 }
 
 bool is_split(const State& state, const Exam& exam) {
   if (!exam.regions.empty()) return true;
   return levels::joins_regions(state.scalars().level) && is_open(exam) &&
          !region_readings(state, exam).empty();
+}
+
+Set<Region> regions_handed_over(const State& state, const Exam& exam) {
+  Set<Region> regions;
+  for (const Exam* child : region_readings(state, exam)) regions.add(child->request.region);
+  return regions;
+}
+
+bool awaits_author(const Exam& exam, const RegionText& region) {
+  // The reader of an open exam writes a new main text, so it needs no confirmation.
+  const bool is_rewritten = !region.reading && is_open(exam);
+  return !is_rewritten && !region.text.settled && is_outdated(region.text, exam);
+}
+
+bool is_for_same_exam(const Exam& exam, const Report& earlier, const Report& text) {
+  if (!text.basis.is_set) return !replay::has_order_changed_since(exam, earlier);
+  return earlier.basis.order == text.basis.order && earlier.basis.images == text.basis.images;
 }
 
 const RegionText* main_text(const Exam& exam) {
@@ -310,11 +388,16 @@ bool has_replaced_region(const Exam& exam, PersonId author, std::string_view cor
 }
 
 Report whole_report(const State& state, const Exam& exam, Report basis) {
-  const std::string missing = missing_regions(state, exam);
-  basis.text = missing.empty() ? "" : std::string(incomplete_notice) + missing + '.';
+  basis.text = notice_of_gaps(state, exam);
   basis.critical.clear();
-  const bool is_alone = missing.empty() && exam.regions.size() == 1;  // the others were cancelled
+  if (basis.basis.is_set) basis.basis.order = current_order(exam);  // it has only texts that fit
+  basis.is_recalled = false;
+  const bool is_alone =
+      basis.text.empty() && exam.regions.size() == 1;  // the others were cancelled
   for (const RegionText& region : exam.regions) {
+    if (is_outdated(region.text, exam)) continue;
+    if (basis.basis.is_set && region.text.basis.images > 0)
+      basis.basis.images = std::min(basis.basis.images, region.text.basis.images);
     append_paragraph(basis.text, is_alone ? region.text.text : region_section(state, exam, region));
     for (const std::string_view finding : findings_in(region.text.critical))
       add_finding(basis.critical, finding);

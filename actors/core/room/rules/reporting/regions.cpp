@@ -6,6 +6,7 @@
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/reports.hpp"
 
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
@@ -35,7 +36,8 @@ void add_region_to_signed(Context& ctx, Exam& exam, const RegionText& region) {
   if (has_signed_text(exam, text.id)) return;
   text.version = {};
   text.index = ctx.index;
-  const bool needs_person = region.awaits_review || is_withdrawn(exam) || !has_space_for_text(exam);
+  const bool needs_person = region.awaits_review || is_outdated(text, exam) || is_withdrawn(exam) ||
+                            is_report_suspended(exam) || !has_space_for_text(exam);
   if (needs_person) return (void)keep_late(ctx, exam, std::move(text));
   if (!store_region_text(ctx.state, exam, region)) return;
   text.kind = ReportKind::correction;
@@ -44,7 +46,8 @@ void add_region_to_signed(Context& ctx, Exam& exam, const RegionText& region) {
 
 void add_region(Context& ctx, Exam& exam, const RegionText& region) {
   if (is_final(exam.state)) return add_region_to_signed(ctx, exam, region);
-  if (is_open(exam) && store_region_text(ctx.state, exam, region))
+  if (!is_open(exam) || !store_region_text(ctx.state, exam, region)) return;
+  if (!is_outdated(region.text, exam))
     send_preliminary(ctx, exam, whole_report(ctx.state, exam, region.text));
 }
 
@@ -83,9 +86,15 @@ const RegionText* signed_region_of(const Exam& exam, PersonId author) {
   return found == exam.regions.end() ? nullptr : &*found;
 }
 
-Answer add_to_region(Context& ctx, Exam& exam, Report addendum, std::uint32_t revision) {
-  if (ctx.written || is_moved(exam)) return keep_late(ctx, exam, std::move(addendum));
-  if (changes_since(exam, revision)) return admit_report(ctx, exam, std::move(addendum), revision);
+Answer add_to_region(Context& ctx, Exam& exam, Report addendum, const TextSource& source) {
+  if (ctx.written || is_moved(exam)) {
+    ask_about_side(ctx, exam, addendum, source);
+    return keep_late(ctx, exam, std::move(addendum));
+  }
+  const Admission admission = admission_of(ctx, exam, addendum, source);
+  if (admission == Admission::outdated || admission == Admission::unconfirmed)
+    return admit_report(ctx, exam, std::move(addendum), source);
+  ask_about_side(ctx, exam, addendum, source);
   RegionText& region = *std::ranges::find(exam.regions, *signed_region_of(exam, addendum.author));
   raise_mark(ctx, exam, addendum);
   if (region.text.text.ends_with("ADDENDUM\n" + addendum.text)) return done_again(exam);
@@ -93,8 +102,14 @@ Answer add_to_region(Context& ctx, Exam& exam, Report addendum, std::uint32_t re
   region.text.index = ctx.index;
   region.text.at = ctx.at;
   region.awaits_review = is_supervised(ctx.state, exam, addendum.author);
-  send_preliminary(ctx, exam, whole_report(ctx.state, exam, std::move(addendum)));
-  return done(exam);
+  Answer answer = done(exam);
+  if (is_outdated(region.text, exam)) {
+    region.text.settled = false;  // a person who discarded the region did not see this addendum
+    explain(answer, Why::report_outdated);
+  } else {
+    send_preliminary(ctx, exam, whole_report(ctx.state, exam, std::move(addendum)));
+  }
+  return answer;
 }
 
 void keep_region_late(Context& ctx, Exam& exam, const Exam& child) {
@@ -111,13 +126,25 @@ void join_regions(Context& ctx, Exam& exam, const Exam& local) {
   for (RegionText& region : others) region.text.index = ctx.index;
   const Report *ours = last_version(exam), *theirs = last_version(local);
   const bool is_adopted = ours && theirs && ours->id == theirs->id && ours->text == theirs->text;
-  if (theirs && !is_adopted) return;  // join_reports() has stored it with all its regions
+  if (theirs && !is_adopted) {
+    // join_reports() has stored that report, which lacks the regions that are or were outdated.
+    for (RegionText& region : others) {
+      region.text.version = {};
+      const bool may_be_missing =
+          awaits_author(local, region) || (region.text.is_recalled && !region.text.settled);
+      if (may_be_missing && !has_words(*theirs, region.text))
+        keep_late_once(ctx, exam, region.text);
+    }
+    return;
+  }
   if (is_adopted) std::swap(others, exam.regions);
-  const bool is_doubtful = !is_adopted && is_other_exam(ctx.state, exam, local);
+  const bool is_doubtful = !is_adopted && differs_from_local(ctx.state, exam, local);
   for (RegionText& region : others) {
     if (has_region_text(exam, region) || (!region.reading && !is_open(exam))) continue;
     region.text.version = {};
-    is_doubtful ? keep_late_once(ctx, exam, region.text) : add_region(ctx, exam, region);
+    // An outdated region is stored like any other, and stays out of the report (T74).
+    const bool is_late = is_doubtful && !(region.reading && is_outdated(region.text, exam));
+    is_late ? keep_late_once(ctx, exam, region.text) : add_region(ctx, exam, region);
   }
   // The local room's preliminary report must not replace one that has more regions.
   const Report* newest = preliminary_of(exam);

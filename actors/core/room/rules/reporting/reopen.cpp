@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "actors/core/room/replay/level_12.hpp"
 #include "actors/core/room/rules/context.hpp"
 #include "actors/core/room/rules/filing.hpp"
 #include "actors/core/room/rules/late_reports.hpp"
@@ -93,6 +94,7 @@ Result<Exam> read_archived(const Context& ctx, ExamId id, const std::string& rec
 }
 
 Exam& reopen_exam(Context& ctx, Exam exam, const std::string& reason) {
+  if (levels::binds_texts(ctx.level())) replay::infer_bases(exam);
   Exam& back = ctx.state.insert_exam(std::move(exam));
   ctx.state.edit_order(back.id).closed_at = {};
   ++ctx.state.edit_scalars().reopened;

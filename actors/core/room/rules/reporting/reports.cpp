@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/core/room/replay/level_12.hpp"
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
@@ -17,18 +19,6 @@ const Report* find_report(const Exam& exam, ReportId id) {
     return r.id == id && r.kind != ReportKind::preliminary;
   });
   return at == exam.reports.end() ? nullptr : &*at;
-}
-
-/// The request has changed since the text's author was given the exam, and they did not confirm it.
-bool may_be_outdated(const Exam& exam, const Report& text) {
-  bool is_unseen = false;
-  for (const TimelineItem& item : exam.timeline) {
-    const auto kind = static_cast<EventKind>(item.event);
-    const bool is_shown = kind == EventKind::read_accepted || kind == EventKind::change_acked;
-    if (is_shown && item.by == text.author && item.at <= text.at) is_unseen = false;
-    if (kind == EventKind::procedure_changed) is_unseen = true;
-  }
-  return is_unseen;
 }
 
 /// Below level 12 the exam's reader signed last, with a text that took in the regions. By now the
@@ -60,7 +50,8 @@ Refusal check_own_text(const Attempt& ctx, const Exam& exam, const std::string& 
 
 }  // namespace
 
-Report make_report(const Context& ctx, ReportId id, const Epoch& epoch, const std::string& text) {
+Report unbound_report(const Context& ctx, ReportId id, const Epoch& epoch,
+                      const std::string& text) {
   Report report;
   report.id = id;
   report.epoch = epoch;
@@ -77,7 +68,8 @@ std::string critical_mark(const Exam& exam) {
   std::string mark;
   for (const Report& report : exam.reports) {
     const bool leaves_mark = report.kind == ReportKind::addendum && report.critical.empty();
-    if (is_version(report.kind) && !leaves_mark) mark = report.critical;
+    if (is_version(report.kind) && !leaves_mark)
+      mark = is_outdated(report, exam) ? "" : report.critical;
   }
   return mark;
 }
@@ -115,10 +107,11 @@ Refusal check(const Attempt& ctx, const Preliminary& command) {
 }
 
 Answer on_preliminary(Context& ctx, const Preliminary& command) {
-  Report report = make_report(ctx, command.report, command.epoch, command.text);
+  Report report = make_report(ctx, command, command.epoch);
   report.kind = ReportKind::preliminary;
   if (levels::marks_any_report_critical(ctx.level())) report.critical = command.critical;
-  return admit_report(ctx, ctx.state.edit_exam(command.exam), std::move(report), command.revision);
+  return admit_report(ctx, ctx.state.edit_exam(command.exam), std::move(report),
+                      source_of(ctx, command));
 }
 
 Refusal check(const Attempt& ctx, const Sign& command) {
@@ -140,8 +133,8 @@ Refusal check(const Attempt& ctx, const Sign& command) {
   // It was forwarded before a reading that must come first, and its author has yet to sign.
   const bool is_early =
       !known->settled && known->epoch == command.epoch && holds(ctx, *exam, command.epoch);
-  const auto changes = changes_since(*exam, command.revision);
-  if (is_early && changes && levels::holds_outdated_text(ctx.level())) {
+  const auto changes = unseen_changes(ctx.level(), *exam, *known, command.revision);
+  if (is_early && changes) {
     explain(again, changes->why, changes->about);
   } else if (is_early && levels::keeps_reports(ctx.level())) {
     if (auto no = check_own_text(ctx, *exam, known->text)) return no;
@@ -152,7 +145,7 @@ Refusal check(const Attempt& ctx, const Sign& command) {
 }
 
 Answer on_sign(Context& ctx, const Sign& command) {
-  Report report = make_report(ctx, command.report, command.epoch, command.text);
+  Report report = make_report(ctx, command, command.epoch);
   report.critical = command.critical;
   if (ctx.state.exams().find(command.exam)) {
     report.kind = ReportKind::final_;
@@ -165,7 +158,7 @@ Answer on_sign(Context& ctx, const Sign& command) {
     }
     if (command.seen && admission_of(ctx, exam, report) != Admission::late)
       mark_answers_read(ctx, exam, Role::reader, command.seen);
-    return admit_report(ctx, exam, std::move(report), command.revision);
+    return admit_report(ctx, exam, std::move(report), source_of(ctx, command));
   }
   if (drops_report_of_erased(ctx, command.exam)) return refuse(Errc::erased);
   park_report(ctx, command.exam, std::move(report));
@@ -222,7 +215,7 @@ Refusal check(const Attempt& ctx, const ReviseReport& command) {
 
 Answer on_revise_report(Context& ctx, const ReviseReport& command) {
   Exam& exam = ctx.state.edit_exam(command.exam);
-  Report report = make_report(ctx, command.report, exam.epoch, command.text);
+  Report report = make_report(ctx, command, exam.epoch);
   report.kind = command.kind;
   if (levels::marks_any_report_critical(ctx.level()) && command.kind != ReportKind::withdrawal) {
     report.critical = command.critical;
@@ -230,9 +223,9 @@ Answer on_revise_report(Context& ctx, const ReviseReport& command) {
   const bool keeps_mark = command.kind == ReportKind::correction && !command.drops_critical &&
                           levels::keeps_critical_mark(ctx.level());
   if (keeps_mark && report.critical.empty()) report.critical = critical_mark(exam);
-  if (is_open(exam)) return add_to_region(ctx, exam, std::move(report), command.revision);
+  if (is_open(exam)) return add_to_region(ctx, exam, std::move(report), source_of(ctx, command));
   mark_answers_read(ctx, exam, ctx.role, command.seen);
-  return admit_report(ctx, exam, std::move(report), command.revision);
+  return admit_report(ctx, exam, std::move(report), source_of(ctx, command));
 }
 
 Refusal check(const Attempt& ctx, const SettleLate& command) {
@@ -247,7 +240,8 @@ Refusal check(const Attempt& ctx, const SettleLate& command) {
   if (found->reader != ctx.by && ctx.role != Role::duty_head) return refuse(Errc::not_holder);
   if (!command.adopt) return {};
   if (is_final(found->state)) return refuse(Errc::already_final);
-  if (levels::holds_outdated_text(ctx.level()) && may_be_outdated(*found, *late))
+  if (unseen_changes(ctx.level(), *found, *late) ||
+      replay::may_be_outdated(ctx.level(), *found, *late))
     return refuse(Errc::stale, Why::changed_again);
   if (!is_in_hand(found->state)) return wrong_state(*found);
   return check_own_text(ctx, *found, late->text);

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/core/room/replay/level_12.hpp"
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/late_reports.hpp"
@@ -55,8 +57,14 @@ bool must_sign_again(const Exam& exam) {
   const RegionText* main = main_text(exam);
   if (!main || main->text.kind == ReportKind::preliminary) return true;
   // The text was written for another request, or for fewer images.
-  return has_event(exam, EventKind::procedure_changed, exam.submission.since) ||
-         has_event(exam, EventKind::images_added, exam.submission.since);
+  if (!main->text.basis.is_set) return replay::has_news_since_submission(exam);
+  return !differences(main->text.basis.order, exam).empty() || lacks_images(main->text, exam);
+}
+
+bool is_submitted_text_outdated(const Exam& exam) {
+  const RegionText* main = main_text(exam);
+  const Report* text = main ? &main->text : preliminary_of(exam);
+  return is_submitted(exam) && text && is_outdated(*text, exam);
 }
 
 bool repeats(const Attempt& ctx, const Sign& command, const Report& text) {
@@ -105,6 +113,7 @@ bool accepts_at_once(const State& state, const Exam& exam) {
 }
 
 void advance_submission(Context& ctx, Exam& exam) {
+  if (is_submitted_text_outdated(exam)) return return_to_author(ctx, exam);
   if (exam.submission == Submission{} || has_open_mandatory(ctx.state, exam)) return;
   if (!is_submitted(exam)) {
     exam.submission = {};  // its reader still has it

@@ -2,8 +2,12 @@
 // T16b, T19, T27).
 #include <algorithm>
 
+#include "actors/core/room/replay/level_12.hpp"
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/children.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/recalls.hpp"
 #include "actors/core/room/rules/reports.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
 
@@ -59,6 +63,8 @@ void drop_held_copies(Level level, Exam& exam, const Report& sent, WrittenFor wr
                     (held.critical.empty() || !sent.critical.empty());
   }
   std::erase_if(exam.held_texts, is_copy);
+  for (Report& held : exam.held_texts)
+    held.settled |= held.kind == ReportKind::withdrawal && sent.kind == ReportKind::withdrawal;
 }
 
 /// The doctor is acting on what they heard, and may never open the version that the feed files.
@@ -70,7 +76,8 @@ bool retracts_phoned_finding(const Context& ctx, const Exam& exam, const Report&
   };
   return version.kind >= ReportKind::correction &&
          std::ranges::any_of(findings_in(before), is_removed) &&
-         has_event(exam, EventKind::result_told);
+         (levels::binds_texts(ctx.level()) ? exam.was_result_phoned
+                                           : replay::was_result_phoned(exam));
 }
 
 }  // namespace
@@ -127,12 +134,16 @@ void raise_critical(Context& ctx, Exam& exam, const Report& report) {
 Answer keep_late(Context& ctx, Exam& exam, Report report) {
   const Errc code = is_final(exam.state) ? Errc::already_final : Errc::stale;
   const PersonId author = report.author;
-  raise_mark(ctx, exam, report);
+  raise_mark(ctx, exam, report,
+             is_outdated(report, exam) ? MarkedText::outdated : MarkedText::unsent);
+  recall_if_sent(ctx, exam, report);
+  if (ctx.written) note_sent_while_stored(ctx, exam, report);
   if (exam.reports.size() < limits::reports_per_exam) {
     report.kind = ReportKind::late;
     exam.reports.push_back(std::move(report));
     exam.flags = exam.flags | ExamFlag::late_report;
   } else {
+    if (levels::binds_texts(ctx.level())) report.id = id_to_store(ctx, &exam, report);
     ctx.state.insert_parked({report.id, exam.id, std::move(report)});
   }
   record(ctx, exam, EventKind::report_late).session = in_hand_of(exam);
@@ -174,6 +185,7 @@ void validate(Context& ctx, Exam& exam, Report report) {
   }
   exam.offered_until = {};
   exam.signed_at = ctx.at;
+  exclude_unreviewed_regions(exam);
   // The text of a replacement, and so its critical result, reaches the hospital as its parent's.
   if (exam.purpose != Purpose::replacement) raise_critical(ctx, exam, report);
   exam.reports.push_back(std::move(report));
@@ -218,7 +230,8 @@ void add_version(Context& ctx, Exam& exam, Report report, WrittenFor written_for
     open_task(ctx, exam, TaskKind::new_report, ctx.rules().task);
   } else {
     close_task(ctx, exam, TaskKind::new_report);
-    close_task(ctx, exam, TaskKind::images_after_report);
+    if (!lacks_images(exam.reports.back(), exam))
+      close_task(ctx, exam, TaskKind::images_after_report);
   }
   owe_deliveries(ctx, exam, version);
   ask_to_phone(ctx, exam);

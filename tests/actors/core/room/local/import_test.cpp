@@ -3,6 +3,8 @@
 #include <random>
 
 #include "actors/core/room/rules/local_rules.hpp"
+#include "messages/types/node/basis.hpp"
+#include "messages/types/node/ledger_rows.hpp"
 #include "messages/types/node/report_timeline.hpp"
 #include "tests/actors/core/room/two_rooms.hpp"
 
@@ -59,9 +61,7 @@ struct Import : ::testing::Test, TwoRooms {
     ack.procedure = request.procedure;
     EXPECT_EQ(reader.say(ack).code, Errc::ok);
   }
-  bool warns_of_change(ExamId exam) const {
-    return misses_change(shared.exam(exam), shared.exam(exam).reports.at(0));
-  }
+  bool is_suspended(ExamId exam) const { return is_report_suspended(shared.exam(exam)); }
   /// Lea signs it in the shared room, and it closes.
   void read_and_close(ExamId exam) {
     Actor& lea = shared.read(p_lea);
@@ -295,35 +295,37 @@ TEST_F(Import, AnOrderSentAgainAfterItsCancellationIsANewExam) {
   EXPECT_EQ(shared.state(again), ExamState::requested);
 }
 
-TEST_F(Import, AChangeCountsAsKnownOnlyIfTheLocalAuthorAcknowledgedItBeforeSigning) {
-  enum class Ack { before, after, never };
+TEST_F(Import, AReportThatALocalChangeHasSuspendedStaysSuspended) {
+  open();
   for (const bool is_copy : {true, false}) {
-    for (const Ack ack : {Ack::before, Ack::after, Ack::never}) {
-      const std::string number = std::to_string(static_cast<int>(ack)) + (is_copy ? "C" : "L");
+    for (const bool is_signed_first : {true, false}) {
+      const std::string number = std::string(is_copy ? "C" : "L") + (is_signed_first ? "1" : "2");
       SCOPED_TRACE(number);
-      if (!room) open();
       const ExamId there = is_copy ? copy(shared.ready(number)) : local().ready(number);
       Actor& mia = hold(there);
+      if (is_signed_first) mia.sign(there, there.value);
       change_side(local(), number, Side::right);
-      if (ack == Ack::before) ack_change(mia, there);
-      mia.sign(there, there.value);
-      if (ack == Ack::after) ack_change(mia, there);
-      local().acknowledge(there);
+      ack_change(mia, there);
+      if (!is_signed_first) mia.sign(there, there.value);
+      local().wait(1_min);
+      local().node(marseille, MoveExams{{there}});
       if (is_copy) change_side(shared, number, Side::right);  // the replay
       const ExamId exam = hand_over(there);
-      EXPECT_EQ(warns_of_change(exam), ack != Ack::before);
-      EXPECT_EQ(has_task(shared.exam(exam), TaskKind::ack_change), ack == Ack::never);
+      EXPECT_EQ(is_suspended(exam), is_signed_first);
+      EXPECT_EQ(has_task(shared.exam(exam), TaskKind::ack_change), is_signed_first);
+      EXPECT_EQ(first_pending(shared.exam(exam), 0)->version,
+                is_signed_first ? recall_message : ReportVersion{1});
     }
   }
 }
 
-TEST_F(Import, AChangeFromBeforeTheCopyMustBeAcknowledgedThereToo) {
+TEST_F(Import, AChangeFromBeforeTheCopyIsKnownThereAndMustStillBeAcknowledged) {
   const ExamId exam = shared.ready("A1");
   change_side(shared, "A1", Side::right);
   open();
-  const ExamId there = read(copy(exam), 1);
-  EXPECT_TRUE(misses_change(local().exam(there), local().exam(there).reports.at(0)));
-  EXPECT_TRUE(warns_of_change(hand_over(there)));
+  hand_over(read(copy(exam), 1));
+  EXPECT_FALSE(is_suspended(exam));
+  EXPECT_TRUE(has_task(shared.exam(exam), TaskKind::ack_change));
 }
 
 TEST_F(Import, ALocalAcknowledgementDoesNotCoverAChangeMadeElsewhere) {
@@ -338,8 +340,8 @@ TEST_F(Import, ALocalAcknowledgementDoesNotCoverAChangeMadeElsewhere) {
   Request changed = with_side(shared.request("A1"), Side::right);
   changed.region = Region::head;
   shared.node(lyon, Amend{changed, "XO"});
-  EXPECT_TRUE(warns_of_change(hand_over(there)));
-  EXPECT_TRUE(has_task(shared.exam(exam), TaskKind::ack_change));
+  EXPECT_EQ(kinds_of(hand_over(there)), std::vector{ReportKind::late});
+  EXPECT_TRUE(has_conflict(exam) && find_row(shared.exam(exam), recall_message, 0));
 }
 
 TEST_F(Import, ACancellationGrantedLocallyEndsTheExamUnlessAReaderHoldsIt) {

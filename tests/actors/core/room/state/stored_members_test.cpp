@@ -54,10 +54,17 @@ void expect_stored(Record record, const std::string& name) {
   EXPECT_GT(seen.size(), 1u);
 }
 
+/// State::insert_parked() clears it.
+struct NotStoredParked {
+  static Members of(const Report& x) { return {&x.is_partial}; }
+};
+
 template <class Id, class Record>
 void expect_stored_and_hashed(const Table<Id, Record>&, const std::string& name) {
   Record record;
-  expect_stored<NotStoredAlone>(record, name);
+  using Exempt =
+      std::conditional_t<std::same_as<Record, ParkedReport>, NotStoredParked, NotStoredAlone>;
+  expect_stored<Exempt>(record, name);
   if constexpr (!std::same_as<decltype(record_in_digest(record)), const Record&>) {
     std::set<Bits128> seen = {hash_canonical(record_in_digest(record))};
     change_each_member<NotInDigest>(record, name, [&](const std::string& path) {
@@ -93,6 +100,10 @@ TEST(StoredMembers, ARecordWithATailStoresTheDependentMembersToo) {
 }
 
 struct NotJoined {
+  /// A new item has no basis, so the import infers one. The recall tests cover a text that has one.
+  static Members of(const Basis& x) {
+    return {&x.is_set, &x.is_inferred, &x.order, &x.images, &x.handed_over};
+  }
   static Members of(const Exam& x) {
     return {// The shared exam keeps its identity and its agreement,
             &x.id, &x.generation, &x.message_id, &x.origin_site, &x.received_at, &x.purpose,
@@ -106,7 +117,8 @@ struct NotJoined {
             &x.cancel_asked_at, &x.children, &x.tasks, &x.deliveries, &x.delivered_at, &x.local,
             &x.stops, &x.unlinked_studies, &x.held_texts, &x.former_charts, &x.dated_from,
             &x.open_by, &x.late_text, &x.to_hospital, &x.instructions_issued, &x.critical_marks,
-            &x.regions, &x.has_only_similar_twins, &x.interrupted_epoch,
+            &x.regions, &x.has_only_similar_twins, &x.interrupted_epoch, &x.orders, &x.shown,
+            &x.revisions, &x.unlisted_result,
             // These are derived again from its holds and child exams.
             &x.lifted_hold, &x.has_open_child, &x.answer_for, &x.is_answer_unread, &x.submission};
   }
@@ -120,8 +132,11 @@ struct NotJoined {
   static Members of(const Imaging& x) { return {&x.studies, &x.priors, &x.is_complete}; }
   /// The joined studies set it.
   static Members of(const ScanProgress& x) { return {&x.has_paused}; }
-  /// The shared room numbers them again.
-  static Members of(const Report& x) { return {&x.version, &x.index}; }
+  /// The shared room numbers them again, and derives the others from its timeline, order and
+  /// images.
+  static Members of(const Report& x) {
+    return {&x.version, &x.index, &x.sent_locally, &x.is_recalled, &x.is_partial};
+  }
   static Members of(const TimelineItem& x) { return {&x.index}; }
 };
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import {vitalRequestState} from 'pages/hospital/exam_state';
+import {vitalRequestState, withDetails} from 'pages/hospital/exam_state';
 import {asNewRequest} from 'pages/exam/request_fields';
 import {additionOf, duplicateOf, missing, requestOf} from 'pages/hospital/form';
 import 'pages/hospital/labels';
@@ -140,9 +140,39 @@ test('a result that was read during a cut does not ring under its new number', (
   assert.ok(needsOf([shared], (one) => one === key, 'me')[0].isNoted);
 });
 
-test('a result from across a cut warns of a change that its centre has missed', () => {
+const text = 'Fracture gauche.';
+const leftKnee = exam('A', 'DELIVERED', {
+  reports: [
+    {report: '7', kind: 'final', text, parts: [{text}], draft: text, draft_changes: [{before: [{text}]}]},
+  ],
+  critical_result: {marks: [{finding: 'F', text, settled: true}]},
+});
+
+test('a text from across a cut is not shown if its centre has missed a change', () => {
   const own = exam('A', 'READING', {timeline: [{event: 'ProcedureChanged'}]});
-  assert.ok(cutNeed(signed('A', 'final'), [own], () => false).exam.reports[0].misses_change);
+  const need = cutNeed(leftKnee, [own], () => false);
+  assert.equal(need.kind, 'outdated');
+  assert.ok(need.exam.reports[0].misses_change);
+  assert.ok(!JSON.stringify(need.exam).includes(text));
+});
+
+test('details from before a suspension show no text', () => {
+  const row = {exam: 'A', state: 'VALIDATED'};
+  assert.equal(withDetails(row, leftKnee).reports[0].text, text);
+  assert.ok(!JSON.stringify(withDetails({...row, outdated_report: true}, leftKnee)).includes(text));
+});
+
+test('a report that was read is news again when it lacks images, or is valid after a suspension', () => {
+  const [{key}] = needsOf([signed('A', 'final')], () => false, 'me');
+  const kindsAfter = (later) => needsOf([later], (one) => one === key, 'me').map((one) => one.kind);
+  assert.deepEqual(kindsAfter(signed('A', 'final')), []);
+  assert.deepEqual(kindsAfter(signed('A', 'final', {timeline: [{event: 'ReportOutdated'}]})), ['report']);
+  const reports = [{report: '7', kind: 'final', images_read: 120}];
+  assert.deepEqual(kindsAfter(exam('A', 'DELIVERED', {reports})), ['partial']);
+});
+
+test('a final report that a senior has changed has its own card', () => {
+  assert.deepEqual(kindsOf([leftKnee], false), ['reviewed']);
 });
 
 test('a finding that is in no report crosses a cut, unless the hospital already has it', () => {

@@ -183,7 +183,8 @@ TEST_F(ReportFiling, ALinkEndsTheSuspicionOfOtherOrders) {
   EXPECT_FALSE(has(other, TaskKind::phoned_before));
 }
 
-TEST_F(ReportFiling, AnotherPatientGetsTheReportOnlyAfterRegulatorAndAuthorHaveAnswered) {
+TEST_F(ReportFiling, AtLevel12AnotherPatientGetsTheReportOnceRegulatorAndAuthorHaveAnswered) {
+  night = Night(three_centres(), Level{12});
   const ExamId exam = delivered(night.submit("A1"));
   for (const bool is_withdrawn : {false, true}) {
     Amend change{night.request("A1"), "A45"};

@@ -24,6 +24,7 @@ struct InstructedExam {
   Answer revise(const char* protocol, const char* instructions = "") {
     return night.regulator().say(ReviseProtocol{exam, protocol, "why", instructions});
   }
+  std::uint32_t newest() const { return night.exam(exam).to_hospital.back().number; }
   void take_protocols() { night.node(lyon, NoteLinks{{LinkRecord{"timone-ris", {timone}, true}}}); }
   void file_protocol() {
     night.node(marseille, DeliveryResult{exam, protocol_message, 0, DeliveryOutcome::acked, "AA"});
@@ -151,14 +152,14 @@ TEST(Instructions, ShareOneCallWhichCoversOnlyWhatTheCallerWasShown) {
   InstructedExam one;
   one.issue(InstructionKind::message);
   one.revise("NEURO v1");
-  const std::uint32_t shown = one.night.exam(one.exam).to_hospital.back().number;
+  const std::uint32_t shown = one.newest();
   one.night.regulator().say(Hold{one.exam, "hCG"});
   EXPECT_EQ(one.night.exam(one.exam).tasks.size(), 1u);
   one.night.head().say(RecordCall{one.exam, "manipulateur", shown});
   EXPECT_EQ(std::ranges::count_if(one.night.exam(one.exam).to_hospital, &Instruction::is_pending),
             1);
   EXPECT_TRUE(one.needs_call());
-  one.night.regulator().say(CloseTask{one.exam, TaskKind::call_technologist, "dit"});
+  one.night.regulator().say(RecordCall{one.exam, "manipulateur", one.newest()});
   EXPECT_FALSE(one.needs_call(10_min));
 }
 
@@ -209,7 +210,8 @@ TEST(Instructions, AProtocolIsRevisedWhileMoreImagesAreAwaited) {
   EXPECT_EQ(one.revise("AVC v3").code, Errc::ok);
   EXPECT_EQ(one.night.state(one.exam), ExamState::acquiring);
   EXPECT_TRUE(one.needs_call());
-  EXPECT_EQ(one.night.read(p_anne).say(RecordCall{one.exam, "manipulateur"}).code, Errc::ok);
+  const RecordCall call{one.exam, "manipulateur", one.newest()};
+  EXPECT_EQ(one.night.read(p_anne).say(call).code, Errc::ok);
   EXPECT_FALSE(one.needs_call(10_min));
 }
 

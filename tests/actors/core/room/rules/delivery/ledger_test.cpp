@@ -65,8 +65,10 @@ class LedgerRows : public ::testing::Test {
                            {Impact::stop, Concerns::of(Concern::patient), true}});
   }
   void review() {
-    close(TaskKind::review_change);
-    night.read(p_anne).say(AckChange{{exam, {}}, {}, {}, {}, night.exam(exam).stops.revision()});
+    const std::uint32_t revision = night.exam(exam).stops.revision();
+    night.regulator().say(CloseTask{exam, TaskKind::review_change, "phoned", revision});
+    night.regulator().say(ConfirmReport{exam, revision});
+    night.read(p_anne).say(AckChange{{exam, {}}, {}, {}, {}, revision});
   }
 
   Night night;
@@ -323,8 +325,8 @@ TEST_F(LedgerRows, AnOlderProtocolThatArrivesAfterAnImportDoesNotEndTheCall) {
 TEST_F(LedgerRows, AFeedThatTookNoPreliminaryReportGetsNoWithdrawal) {
   start_reading();
   night.read(p_anne).say(Preliminary{exam, night.exam(exam).epoch, {70}, "bleed"});
-  move_to(2);
   answer(DeliveryOutcome::unwanted);
+  move_to(2);
   review();
   EXPECT_FALSE(find_row(night.exam(exam), first_chart, 0));
 }
@@ -351,7 +353,7 @@ class FormerCharts : public LedgerRows {
 
 TEST_F(FormerCharts, AMoveWithdrawsAndThenResendsOnceReviewed) {
   move_to(2);
-  EXPECT_TRUE(pending().empty());
+  EXPECT_EQ(pending(), Versions{first_chart});
   review();
   ASSERT_EQ(pending(), (Versions{first_chart, v1}));
   answer();
@@ -412,7 +414,7 @@ TEST_F(FormerCharts, AnExamThatHasReturnedIsWithdrawnOnce) {
   move_to(2);
   move_to(1);
   review();
-  answer();
+  while (!pending().empty()) answer();
   revise(ReportKind::withdrawal);
   EXPECT_EQ(pending(), Versions{v2});
 }

@@ -50,7 +50,7 @@ TEST(Messages, OnlyTheAddresseeMarksThemAndOnlyThoseThatWereShown) {
   EXPECT_EQ(marked.messages[0].read.at(0).by, p_assistant);
   EXPECT_TRUE(is_unread(marked, marked.messages[1]));
   EXPECT_EQ(night.regulator().say(ReadMessages{exam, {4}}).code, Errc::not_found);
-  night.regulator().say(ReadMessages{exam});
+  night.regulator().say(ReadMessages{exam, {3}});
   EXPECT_FALSE(has_unread_message(night.exam(exam), Role::regulator));
 }
 

@@ -41,6 +41,7 @@ std::vector<Row> table() {
       {"AckInstructions", AckInstructions{}, "qt"},
       {"RecordCall", RecordCall{}, "raRh"},
       {"DeferWait", DeferWait{}, "raRh"},
+      {"ConfirmReport", ConfirmReport{}, "rRh"},
       {"RecordDose", RecordDose{}, "tgr"},
       {"AcquisitionComplete", AcquisitionComplete{}, "tgrN"},
       {"SetReader", SetReader{}, "R"},

@@ -102,6 +102,16 @@ TEST_F(ResultTasks, NegativeAndSettledResultsStayQuiet) {
   EXPECT_EQ(incidents(), 0u);
 }
 
+TEST_F(ResultTasks, ClosingTheTaskCoversOnlyTheResultsThatWereShown) {
+  send("N1", "P2");
+  night.wait(30_min);  // an overdue task is opened again
+  send("N1", "P3");
+  const LogIndex second = night.room.applied();
+  EXPECT_EQ(close(night.regulator()), Errc::stale);
+  const CloseTask both{exam, TaskKind::ai_result, "seen", 0, false, second};
+  EXPECT_EQ(night.regulator().say(both).code, Errc::ok);
+}
+
 TEST_F(ResultTasks, EachOneWithoutAnExamIsAnIncident) {
   send("N8", "P8");
   send("O-N1", "P9");  // an accession number that equals a stranger's order number

@@ -110,16 +110,24 @@ TEST(Studies, ALateSeriesIsShownToTheReaderAndAfterTheReportIsOneTask) {
     const Event* added = night.said(EventKind::images_added);
     return added && added->session == anne.session;
   };
+  const auto close = [&] {
+    anne.say(
+        CloseTask{exam, TaskKind::images_after_report, "seen", 0, false, night.room.applied()});
+  };
   EXPECT_TRUE(grow(StudyState::growing, 30));
   EXPECT_FALSE(grow(StudyState::growing, 40));
   EXPECT_TRUE(grow(StudyState::quiet, 40));
   anne.sign(exam, 1);
   EXPECT_FALSE(grow(StudyState::quiet, 40));
   EXPECT_TRUE(grow(StudyState::growing, 50));
-  anne.say(CloseTask{exam, TaskKind::images_after_report, "seen"});
   grow(StudyState::growing, 60);
+  close();
   grow(StudyState::quiet, 60);
   EXPECT_EQ(night.tasks_opened(TaskKind::images_after_report), 1u);
+  grow(StudyState::growing, 70);
+  close();
+  grow(StudyState::growing, 80);
+  EXPECT_EQ(night.tasks_opened(TaskKind::images_after_report), 3u) << "she has not seen these";
 }
 
 TEST(Studies, AfterTheReaderAsksForMoreOnlyNewImagesCompleteTheExam) {

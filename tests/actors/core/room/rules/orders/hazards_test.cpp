@@ -130,7 +130,8 @@ TEST(WeighedHazards, AWithdrawnInjectionCountsUntilTheHospitalIsTold) {
     Actor& regulator = scan.night.regulator();
     regulator.say(ReviseProtocol{scan.id, "AVC v3", "r"});
     regulator.say(ReviseProtocol{scan.id, "TDM v1", "r"});
-    if (is_told) regulator.say(RecordCall{scan.id, "manipulateur"});
+    const std::uint32_t shown = scan.night.exam(scan.id).to_hospital.back().number;
+    if (is_told) regulator.say(RecordCall{scan.id, "manipulateur", shown});
     scan.report(allergy);
     EXPECT_EQ(scan.is_stopped(), !is_told);
   }

@@ -3,6 +3,7 @@
 
 #include <random>
 
+#include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 #include "tests/actors/core/room/two_rooms.hpp"
 
@@ -187,7 +188,7 @@ TEST(LateText, AfterTheStartItCostsNoTaskAndTheReaderNothing) {
   night.node(marseille, AcquisitionComplete{{exam, {}}, {}, {}, 10});
   for (const TextRoute route : text_routes) send_text(night, exam, route);
   EXPECT_FALSE(has(night.exam(exam).flags, ExamFlag::unacked_change));
-  EXPECT_FALSE(changes_since(night.exam(exam), 1));
+  EXPECT_TRUE(differences(order_shown_to(night.exam(exam), p_anne), night.exam(exam)).empty());
   EXPECT_EQ(night.count(EventKind::task_opened), 0u);
 }
 

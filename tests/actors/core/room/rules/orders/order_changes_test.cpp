@@ -48,7 +48,7 @@ TEST(OrderChanges, NewestSideProcedureAndModalityApplyInEveryState) {
     EXPECT_EQ(card.side, Side::right);
     EXPECT_EQ(card.procedure, "HIP^Hip^L");
     EXPECT_EQ(card.modality, Modality::mr);
-    EXPECT_EQ(night.state(exam), state);
+    EXPECT_EQ(night.state(exam), is_final(state) ? ExamState::validated : state);
     EXPECT_EQ(has_task(night.exam(exam), TaskKind::review_change), steps > 0);
     EXPECT_EQ(has(card.flags, ExamFlag::unacked_change), steps > 0);
     EXPECT_EQ(has_task(night.exam(exam), TaskKind::ack_change), is_final(state));
@@ -84,7 +84,10 @@ TEST(OrderChanges, AcknowledgementCoversOnlyTheValuesThatWereShown) {
   correct_side(night, Side::both);
   EXPECT_EQ(anne.say(seen_side(exam, Side::right)).code, Errc::stale);
   EXPECT_TRUE(has(night.exam(exam).flags, ExamFlag::unacked_change));
-  EXPECT_EQ(anne.say(seen_side(exam, Side::both)).code, Errc::ok);
+  AckChange both = seen_side(exam, Side::both);
+  EXPECT_EQ(anne.say(both).reason.why, Why::revision_needed);
+  both.revision = night.exam(exam).stops.revision();
+  EXPECT_EQ(anne.say(both).code, Errc::ok);
   EXPECT_FALSE(has(night.exam(exam).flags, ExamFlag::unacked_change));
 }
 
@@ -92,7 +95,7 @@ TEST(OrderChanges, UnacknowledgedChangeKeepsASignedExamOpenUntilItsAuthorHasSeen
   Night night;
   const ExamId exam = left_knee_after(night, knee_being_read);
   correct_side(night, Side::right);
-  ASSERT_EQ(night.read(p_anne).sign(exam, 71).code, Errc::ok) << "a signed text is never lost";
+  ASSERT_EQ(night.read(p_anne).say(Sign{exam, {}, {71}, "normal", "", 2}).code, Errc::ok);
   night.acknowledge(exam);
   night.regulator().say(CloseTask{exam, TaskKind::review_change, "checked"});
   night.wait(13_h);

@@ -1,5 +1,5 @@
 // T44, T45: an assessed change stops the right people, and nobody else.
-#include "messages/types/node/report_timeline.hpp"
+#include "messages/types/node/basis.hpp"
 #include "tests/actors/core/room/two_rooms.hpp"
 
 namespace vigie::room::test {
@@ -63,8 +63,11 @@ TEST(Stops, AQuietChangeAltersOnlyTheOrderInEveryState) {
     const ExamId exam = exam_in_state(night, state);
     const Amend amend = reworded(night, exam, {Impact::quiet});
     Exam expected = night.exam(exam);
+    const OrderBasis order_before = current_order(expected);
     expected.request = amend.request;
     night.node(marseille, amend);
+    EXPECT_EQ(current_order(night.exam(exam)), order_before);
+    expected.orders = night.exam(exam).orders;
     EXPECT_TRUE(night.exam(exam) == expected) << name_of(state);
     ASSERT_EQ(night.out.events.size(), 1u);
     EXPECT_EQ(night.said(EventKind::order_updated)->card->sealed, amend.request.sealed);
@@ -89,7 +92,8 @@ TEST(Stops, EachConcernStopsTheRightPeopleInEveryState) {
       const Exam& exam = night.exam(id);
       std::string outcome = awaits_review(night, id) ? "r" : "";
       if (awaits_ack(night, id)) outcome += 'a';
-      if (is_final(state) && misses_change(exam, exam.reports.back())) outcome += 'm';
+      if (is_final(state) && !differences(exam.reports.back().basis.order, exam).empty())
+        outcome += 'm';
       EXPECT_EQ(outcome, expected[is_final(state) ? 2 : state >= ExamState::protocolled])
           << name_of(state) << ' ' << assessment.concerns.bits;
       EXPECT_EQ(has_task(exam, TaskKind::ack_change), outcome == "ram");
@@ -138,13 +142,14 @@ TEST(Stops, AnUnacknowledgedHazardReachesTheReaderAndTheColleague) {
   send_change(night, exam, stop_for(Concern::patient));
   EXPECT_EQ(night.exam(child).stops.unacked, Concerns::of(Concern::hazard, Concern::patient));
   EXPECT_FALSE(awaits_review(night, child));
-  EXPECT_EQ(anne.say(ack_of(exam, 0)).code, Errc::ok) << "an older client";
+  EXPECT_EQ(anne.say(ack_of(exam, 0)).reason.why, Why::revision_needed);
+  EXPECT_EQ(anne.say(ack_of(exam, 3)).code, Errc::ok);
   EXPECT_FALSE(awaits_ack(night, exam));
 }
 
 TEST(Stops, AProtocolThatMissedAHazardIsRefusedOrStopped) {
   for (const std::uint32_t revision : {0u, 2u}) {
-    Night night;
+    Night night(three_centres(), revision == 0 ? Level{12} : level_max);
     const ExamId exam = exam_in_state(night, ExamState::in_regulation);
     send_change(night, exam, stop_for(Concern::hazard));
     night.regulator().claim(exam);  // a renewal shows nothing

@@ -1,6 +1,7 @@
 // What becomes of a reader's text: reviews (R13), withdrawals (T27) and changed requests (T48).
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/reports.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
 #include "tests/actors/core/room/night.hpp"
 
 namespace vigie::room::test {
@@ -8,6 +9,7 @@ namespace {
 
 /// Bruno is supervised.
 struct Admitted : ::testing::Test {
+  explicit Admitted(Level level = level_max) : night(directory(), level) {}
   static Directory directory() {
     Directory d = three_centres();
     std::ranges::find(d.people, p_bruno, &Person::id)->privileges[0].status =
@@ -39,8 +41,14 @@ struct Admitted : ::testing::Test {
   void sign_reviewed() {
     start(bruno);
     EXPECT_EQ(sign(bruno, "haematoma").reason.why, Why::kept_preliminary);
+    if (night.room.level() >= Level{13}) return approve();
     review();
     EXPECT_EQ(sign(bruno, "haematoma").code, Errc::ok);
+  }
+  void approve() {
+    const ExamId review = take(Purpose::supervision);
+    const Report draft = draft_to_countersign(night.room.state(), night.exam(review)).value();
+    EXPECT_EQ(lea.say(Sign{review, {}, {++id}, draft.text, "", 0, {}, draft.index}).code, Errc::ok);
   }
   void change(Side side, Concern concern = Concern::side) {
     Request order = night.exam(exam).request;
@@ -52,13 +60,30 @@ struct Admitted : ::testing::Test {
   int versions() const { return next_version(night.exam(exam)).value - 1; }
   bool is_due(TaskKind task) const { return has_task(night.exam(exam), task); }
 
-  Night night{directory()};
+  Night night;
   Actor &anne = night.read(p_anne), &bruno = night.read(p_bruno), &lea = night.read(p_lea);
   ExamId exam;
   std::uint64_t id = 0;
 };
 
-TEST_F(Admitted, EachRevisionOfASupervisedReaderWaitsForItsOwnReview) {
+/// Up to that level, a reviewer's plain answer approves the text.
+struct AdmittedAtLevel12 : Admitted {
+  AdmittedAtLevel12() : Admitted(Level{12}) {}
+};
+
+TEST_F(Admitted, OnlyACountersignatureSendsTheRevisionOfASupervisedReader) {
+  sign_reviewed();
+  EXPECT_EQ(revise(bruno, ReportKind::addendum, "fracture").reason.why, Why::awaits_review);
+  review();
+  EXPECT_FALSE(child(Purpose::supervision)) << "the author reads the answer first";
+  EXPECT_EQ(revise(bruno, ReportKind::addendum, "fracture").reason.why, Why::awaits_review);
+  EXPECT_EQ(versions(), 1);
+  approve();
+  EXPECT_EQ(versions(), 2);
+  EXPECT_FALSE(is_due(TaskKind::unsent_revision));
+}
+
+TEST_F(AdmittedAtLevel12, EachRevisionOfASupervisedReaderWaitsForItsOwnReview) {
   sign_reviewed();
   for (const ReportKind kind : {ReportKind::correction, ReportKind::addendum}) {
     const int before = versions();
@@ -90,7 +115,7 @@ TEST_F(Admitted, AHeldTextIsStoredOnceAndReplacedOnlyUnderItsOwnId) {
   EXPECT_EQ(held_after(101, "old fracture"), "effusion;old fracture;");
 }
 
-TEST_F(Admitted, AReviewCoversOnlyTheTextThatItsReaderWasShown) {
+TEST_F(AdmittedAtLevel12, AReviewCoversOnlyTheTextThatItsReaderWasShown) {
   start(bruno);
   sign(bruno, "haematoma");
   const ExamId first = take(Purpose::supervision);
@@ -103,7 +128,7 @@ TEST_F(Admitted, AReviewCoversOnlyTheTextThatItsReaderWasShown) {
   EXPECT_EQ(sign(bruno, "nothing").code, Errc::ok);
 }
 
-TEST_F(Admitted, AReviewCoversNeitherAnotherKindNorAnotherSide) {
+TEST_F(AdmittedAtLevel12, AReviewCoversNeitherAnotherKindNorAnotherSide) {
   sign_reviewed();
   revise(bruno, ReportKind::addendum, "no fracture");
   review();
@@ -115,7 +140,7 @@ TEST_F(Admitted, AReviewCoversNeitherAnotherKindNorAnotherSide) {
   EXPECT_EQ(stored, night.exam(exam));
 }
 
-TEST_F(Admitted, ATextThatArrivesDuringAReviewGetsTheNextOne) {
+TEST_F(AdmittedAtLevel12, ATextThatArrivesDuringAReviewGetsTheNextOne) {
   sign_reviewed();
   revise(bruno, ReportKind::correction, "small haematoma");
   const ExamId first = take(Purpose::supervision);
@@ -134,7 +159,7 @@ TEST_F(Admitted, ANewTextUnderAHeldIdIsForwarded) {
   EXPECT_EQ(versions(), 1);
 }
 
-TEST_F(Admitted, AForwardedTextIsNotCoveredByAReviewThatDidNotShowIt) {
+TEST_F(AdmittedAtLevel12, AForwardedTextIsNotCoveredByAReviewThatDidNotShowIt) {
   sign_reviewed();
   change(Side::right);
   const ReviseReport outdated{exam, {++id}, ReportKind::addendum, "unseen", "", false, 1};
@@ -177,6 +202,17 @@ TEST_F(Admitted, ACriticalAddendumIsReviewedAsAnEmergencyUntilItIsDropped) {
   EXPECT_FALSE(child(Purpose::supervision) || is_due(TaskKind::unsent_revision));
 }
 
+TEST_F(Admitted, DroppingAHeldTextKeepsOneThatWasNotShown) {
+  sign_reviewed();
+  bruno.say(ReviseReport{exam, {++id}, ReportKind::addendum, "artefact"});
+  bruno.say(ReviseReport{exam, {++id}, ReportKind::addendum, "embolism"});
+  CloseTask drop{exam, TaskKind::unsent_revision, "artefact"};
+  const LogIndex second = night.room.applied();
+  EXPECT_EQ(night.head().say(drop).reason.why, Why::task_has_new_item);
+  drop.seen = second;
+  EXPECT_EQ(night.head().say(drop).code, Errc::ok);
+}
+
 TEST_F(Admitted, AWithdrawnReportHasAReadingOrATaskUntilAWholeTextReplacesIt) {
   start(anne);
   sign(anne, "nothing");
@@ -217,7 +253,7 @@ TEST_F(Admitted, ATextForTheOtherSideIsStoredAndNotSent) {
   EXPECT_EQ(revise(anne, ReportKind::withdrawal, "wrong side", 2).code, Errc::ok);
 }
 
-TEST_F(Admitted, ATextWithoutARevisionGoesOutWithATask) {
+TEST_F(AdmittedAtLevel12, ATextWithoutARevisionGoesOutWithATask) {
   start(anne);
   change(Side::right);
   sign(anne, "left knee");

@@ -64,7 +64,8 @@ TEST_F(Answered, NoCommandSettlesAFindingThatArrivedJustBeforeIt) {
       EXPECT_EQ(night.regulator().say(settling(before)[way]).reason.why, Why::newer_result);
       EXPECT_EQ(night.exam(exam).critical, "RATE");
       EXPECT_TRUE(is_due(TaskKind::critical_result));
-      night.regulator().say(settling(states_seen ? shown() : LogIndex{})[way]);
+      EXPECT_EQ(night.regulator().say(settling({})[way]).reason.why, Why::newer_result);
+      night.regulator().say(settling(shown())[way]);
       EXPECT_FALSE(is_due(TaskKind::critical_result));
     }
   }
@@ -80,18 +81,18 @@ TEST_F(Answered, AReviewWithANewCriticalFindingApprovesNothing) {
   }
 }
 
-TEST_F(Answered, AReviewThatTheAuthorWasNotShownIsATask) {
+TEST_F(Answered, AnOpinionThatTheAuthorWasNotShownIsATask) {
   for (const bool is_shown : {true, false}) {
-    start(bruno);
-    sign(bruno, exam, "normal");
+    start(anne);
+    ask(anne, Purpose::opinion);
     const LogIndex before = shown();
     sign(lea, take(lea), "no: fracture");
-    EXPECT_EQ(sign(bruno, exam, "normal", "", is_shown ? shown() : before).code, Errc::ok);
+    EXPECT_EQ(sign(anne, exam, "normal", "", is_shown ? shown() : before).code, Errc::ok);
     EXPECT_EQ(is_due(TaskKind::unread_answer), !is_shown);
   }
   const CloseTask closing{exam, TaskKind::unread_answer, "read"};
-  EXPECT_EQ(anne.say(closing).code, Errc::unauthorised);
-  EXPECT_EQ(bruno.say(closing).code, Errc::ok);
+  EXPECT_EQ(bruno.say(closing).code, Errc::unauthorised);
+  EXPECT_EQ(anne.say(closing).code, Errc::ok);
   EXPECT_FALSE(is_due(TaskKind::unread_answer));
 }
 

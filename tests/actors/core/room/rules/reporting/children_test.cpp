@@ -1,4 +1,5 @@
 // Readings once more, and what comes after a report (domain §5.2; T19, T25, T27).
+#include "actors/core/room/rules/shared_readings.hpp"
 #include "tests/actors/core/room/night.hpp"
 
 namespace vigie::room::test {
@@ -146,8 +147,8 @@ TEST(Children, WhatASupervisedReaderSignsIsReadByAnAutonomousOneFirst) {
   EXPECT_EQ(bruno.sign(exam, 2).code, Errc::wrong_state) << "not before her";
   EXPECT_EQ(night.exam(exam).children.size(), 1u) << "she is asked once";
   lea.accept_offer(child);
-  lea.sign(child, 3);
-  EXPECT_EQ(bruno.sign(exam, 4).code, Errc::ok);
+  const LogIndex draft = draft_to_countersign(night.room.state(), night.exam(child))->index;
+  EXPECT_EQ(lea.say(Sign{child, {}, {3}, "normal", "", 0, {}, draft}).code, Errc::ok);
   EXPECT_EQ(night.state(exam), ExamState::validated);
 }
 

@@ -9,6 +9,7 @@
 namespace vigie::room::test {
 
 struct Colleagues : ::testing::Test {
+  explicit Colleagues(Level level = level_max) : night(directory(), level) {}
   static Directory directory() {
     Directory d = three_centres();
     std::ranges::find(d.people, p_bruno, &Person::id)->privileges[0].status =
@@ -56,10 +57,15 @@ struct Colleagues : ::testing::Test {
   bool is_due(TaskKind task) const { return has_task(night.exam(exam), task); }
   LogIndex shown() const { return result_index(night.room.state(), night.exam(exam)); }
 
-  Night night{directory()};
+  Night night;
   Actor &anne = night.read(p_anne), &bruno = night.read(p_bruno), &lea = night.read(p_lea);
   ExamId exam;
   std::uint64_t id = 0;
+};
+
+/// Up to that level, a reviewer's plain answer approves the text.
+struct ColleaguesAtLevel12 : Colleagues {
+  ColleaguesAtLevel12() : Colleagues(Level{12}) {}
 };
 
 }  // namespace vigie::room::test

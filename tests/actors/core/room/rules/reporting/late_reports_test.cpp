@@ -59,7 +59,12 @@ TEST(LateReportTask, OpensOnEveryPathAndTheDutyHeadSettlesIt) {
                 Errc::ok);
       EXPECT_TRUE(night.said(EventKind::task_closed));
       EXPECT_FALSE(story.has_open_task());
-      if (when != When::after_closing) story.close();
+      if (when == When::after_closing) continue;
+      // The hospital may have had a stored text as preliminary.
+      const CloseTask call{story.exam, TaskKind::phone_preliminary, "phoned", 0,
+                           false,      night.room.applied()};
+      EXPECT_EQ(head.say(call).code, is_forwarded ? Errc::ok : Errc::wrong_state);
+      story.close();
     }
   }
 }
@@ -76,6 +81,23 @@ TEST(LateReportTask, StaysUntilEveryReportIsSettledAlsoBeyondWhatAnExamHolds) {
   }
   EXPECT_FALSE(story.has_open_task());
   EXPECT_EQ(story.night.room.state().parked().size(), 2u) << "no text is dropped";
+}
+
+TEST(LateReportTask, ClosingItSettlesNoReportThatWasNotShown) {
+  for (const bool is_closed : {false, true}) {
+    TwoReaders story;
+    story.bruno_signs();
+    if (is_closed) story.close();
+    Actor& head = story.night.head();
+    const LogIndex first = story.anne.say(story.annes(1)).index;
+    const LogIndex second = story.anne.say(story.annes(2)).index;
+    for (const LogIndex seen : {LogIndex{}, first, second}) {
+      const Answer answer =
+          head.say(CloseTask{story.exam, TaskKind::settle_late, "same", 0, false, seen});
+      EXPECT_EQ(answer.code, seen == second ? Errc::ok : Errc::stale);
+      EXPECT_EQ(story.has_open_task(), seen != second);
+    }
+  }
 }
 
 TEST(LateReportTask, ASecondTextOfTheSignerOpensNone) {

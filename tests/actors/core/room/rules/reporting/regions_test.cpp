@@ -1,4 +1,5 @@
 // The report of a split exam (T59).
+#include "messages/types/node/report_timeline.hpp"
 #include "tests/actors/core/room/rules/reporting/colleagues.hpp"
 #include "tests/actors/core/room/two_rooms.hpp"
 
@@ -51,10 +52,11 @@ TEST_F(SplitReport, ACopyOfTheIncompleteReportIsNotTheTextOfAnotherRegion) {
     night.node(lyon,
                FileReport{night.exam(reading).reader, night.at, Sign{reading, {}, {++id}, copy}});
     EXPECT_EQ(reader->settle(reading, id, true).reason.why, Why::own_text_needed);
-    EXPECT_TRUE(says("INCOMPLET"));
+    EXPECT_TRUE(preliminary_of(night.exam(exam))->text.contains("INCOMPLET"));
     sign(*reader, reading, "normal\n" + copy);
   }
   EXPECT_TRUE(newest().kind == ReportKind::final_ && says("normal") && says("spleen"));
+  EXPECT_FALSE(says("INCOMPLET") || says(">"));
 }
 
 TEST_F(SplitReport, ACopyOfARegionThatHasChangedSinceIsNotTheMainText) {
@@ -126,6 +128,7 @@ TEST_F(SplitReport, ACancelledRegionOrAChangedOrderReturnsTheExamToItsReader) {
     } else {
       change_side();
       sign(lea, take(lea), "spleen");
+      anne.say(AckChange{{exam, {}}, {}, {}, {}, night.exam(exam).stops.revision()});
     }
     EXPECT_EQ(anne.in_hand(), exam);
     EXPECT_EQ(sign(anne, exam, "all read").code, Errc::ok);
@@ -239,7 +242,18 @@ TEST_F(SplitReport, AForwardedCopyOfTheSignatureLeavesNoLateReport) {
   EXPECT_FALSE(has(night.exam(exam).flags, ExamFlag::late_report));
 }
 
-TEST_F(SplitReport, AnOrdinaryReviewCoversTheWholeText) {
+TEST_F(SplitReport, TheSameWordsDoNotCoverARegionThatWasCancelled) {
+  start(anne);
+  const ExamId region = ask(anne, Purpose::region);
+  sign(anne, exam, "normal head");
+  night.head().cancel(region);
+  sign(anne, exam, "normal head");
+  EXPECT_TRUE(newest().kind == ReportKind::final_ && says("Non couvert") && says("ABDOMEN"));
+}
+
+using SplitReportAtLevel12 = ColleaguesAtLevel12;
+
+TEST_F(SplitReportAtLevel12, AnOrdinaryReviewCoversTheWholeText) {
   start(bruno);
   ask(bruno, Purpose::region);
   sign(anne, take(anne), "spleen");

@@ -261,7 +261,7 @@ TEST(Preliminaries, AWetReadIsShownAndKeepsTheExamInHand) {
   const Epoch epoch = night.exam(exam).epoch;
   EXPECT_EQ(anne.say(Preliminary{exam, epoch, {1}, "bleeding"}).code, Errc::ok);
   EXPECT_EQ(night.state(exam), ExamState::preliminary);
-  EXPECT_EQ(anne.say(Preliminary{exam, epoch, {2}, "no bleeding"}).code, Errc::ok);
+  EXPECT_EQ(anne.say(Preliminary{exam, epoch, {2}, "bleeding\nand a shift"}).code, Errc::ok);
   EXPECT_EQ(night.exam(exam).reports.size(), 1u);
   EXPECT_EQ(anne.say(Preliminary{exam, Epoch{0, 1}, {3}, "x"}).code, Errc::stale);
   EXPECT_EQ(anne.sign(exam, 1, epoch).code, Errc::ok);
