@@ -78,6 +78,7 @@ def test_readers_get_the_changes_before_their_exams_move(centres: Centres) -> No
         shown = card(lyon, NEURO_READER)["revision"]
 
         ris.change(repeated, procedure=RIGHT)  # Lyon applies it to the copy, and stores it
+        wait_until("the change on the card", lambda: card(lyon, BONE_READER)["side"] == "right", TIMEOUT)
         told_once = card(lyon, BONE_READER)["revision"]
         ris.site = "bordeaux"
         ris.change(corrected, procedure=RIGHT)
