@@ -55,7 +55,9 @@ void LocalRules::data_lost(SiteId site) {
       std::erase_if(reports_under_way_, [&](ReportId id) { return reports_.at(id).site == site; });
   if (lost > 0) count(LocalCase::disk_lost);
   for (auto& [key, order] : orders_) {  // its hospital may have to order again
-    if (door_of(order.may_be_final) == site && !order.first_shared) order.is_lost = true;
+    const bool was_there =
+        door_of(order.may_be_final) == site || door_of(order.sent_locally) == site;
+    if (was_there && !order.first_shared) order.is_lost = true;
   }
 }
 
@@ -368,7 +370,10 @@ void LocalRules::delivered(const DeliveryJob& job) {
     order.preliminaries.insert(report->id);
     return count(LocalCase::sent_as_preliminary);
   }
-  if (exam.local.room) count(LocalCase::sent_as_final);
+  if (exam.local.room) {
+    count(LocalCase::sent_as_final);
+    order.sent_locally = exam.id;
+  }
   Examination& both = examinations_[exam.request.sealed];
   both.part(exam).is_delivered = true;
   check_examination(both);

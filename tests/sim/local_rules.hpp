@@ -97,6 +97,7 @@ class LocalRules {
   struct Order {
     ExamId first_shared;    ///< its first exam in the shared room
     ExamId may_be_final;    ///< a local exam whose report would go out as final
+    ExamId sent_locally;    ///< one whose report did, also after a change of its patient
     bool is_lost = false;   ///< with the disk of that local room
     bool has_task = false;  ///< to settle a late report or a conflict, or to link
     std::set<ReportId> finals, preliminaries;  ///< that its hospital received

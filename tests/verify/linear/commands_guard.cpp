@@ -47,8 +47,10 @@ void Commands::operator()(const TakeDuty& c) {
   if (m.duties_.empty()) {  // whoever is answered knew its number
     out.predicted = false;
     if (!seen || seen->code != E::ok) return;
-    return m.keep_duties({{who(), c.deputy, {}, c.number, {}, {}, {}},
-                          {who(), c.deputy, {}, c.number + 1, {}, {}, {}}});
+    // If they were the head already, they may have been out of reach for any time.
+    Duty kept{who(), c.deputy, {}, c.number, {}, {}, {}};
+    kept.lost_from = FedTime{1};
+    return m.keep_duties({kept, {who(), c.deputy, {}, c.number + 1, {}, {}, {}}});
   }
   const bool refused = !out.must.empty();
   Model::Duties after;
