@@ -37,6 +37,18 @@ bool follows_joined_report(const Context& ctx, const Exam& exam, const Sign& com
   return is_completed_by_region && is_same_assignment && has_space_for_text(exam);
 }
 
+/// A signed exam without space parks its late reports. A repetition of one is no news.
+Refusal check_parked_already(const Attempt& ctx, const Exam& exam, const Sign& command) {
+  if (!levels::binds_texts(ctx.level()) || !is_final(exam.state)) return {};
+  const ParkedReport* parked = ctx.state.parked().find(command.report);
+  if (!parked || parked->exam != exam.id) return {};
+  if (parked->report.text != command.text || parked->report.critical != command.critical) return {};
+  Answer again = done_again(exam);
+  again.code = Errc::already_final;
+  explain(again, Why::report_kept);
+  return again;
+}
+
 Refusal check_text(const Attempt& ctx, const std::string& text) {
   if (text.size() > limits::report_bytes) return refuse(Errc::too_large);
   const bool is_rtf = levels::refuses_rich_text(ctx.level()) && text.contains("{\\rtf");
@@ -123,6 +135,7 @@ Refusal check(const Attempt& ctx, const Sign& command) {
   if (!exam) return {};
   const Report* known = find_report(*exam, command.report);
   if (!known) {
+    if (auto no = check_parked_already(ctx, *exam, command)) return no;
     if (auto no = check_repeated_signature(ctx, *exam, command)) return no;
     return check_own_text(ctx, *exam, command.text);
   }

@@ -81,6 +81,8 @@ TEST(LateReportTask, StaysUntilEveryReportIsSettledAlsoBeyondWhatAnExamHolds) {
   }
   EXPECT_FALSE(story.has_open_task());
   EXPECT_EQ(story.night.room.state().parked().size(), 2u) << "no text is dropped";
+  EXPECT_TRUE(story.anne.say(story.annes(last)).duplicate);
+  EXPECT_FALSE(story.night.said(EventKind::report_late));
 }
 
 TEST(LateReportTask, ClosingItSettlesNoReportThatWasNotShown) {
