@@ -7,6 +7,8 @@
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/omitted_arguments.hpp"
+#include "actors/core/room/rules/shared_readings.hpp"
+#include "messages/types/node/basis.hpp"
 
 namespace vigie::room {
 namespace {
@@ -78,6 +80,17 @@ void list_study(Exam& exam, const std::string& uid) {
   std::erase_if(exam.imaging.priors, [&](const Prior& prior) { return prior.uid == uid; });
 }
 
+/// T75: a text that was written on a wrong study does not cover the one that replaces it. Call it
+/// before the exam's images are counted again.
+void uncount_study(Exam& exam, const Study& wrong) {
+  for_each_text(exam, [&](Report& text) {
+    std::uint32_t& covered = text.basis.images;
+    const bool was_read = covered >= exam.images || wrong.changed <= text.index;
+    if (covered == 0 || covered < wrong.images || !was_read) return;
+    covered = std::max(covered - wrong.images, 1u);  // 0 would mean that the number is unknown
+  });
+}
+
 }  // namespace
 
 const Study* linked_study(const Exam& exam, const std::string& uid) {
@@ -109,6 +122,8 @@ void notify_readers(Context& ctx, Exam& exam, EventKind kind, const std::string&
 
 void review_removed_images(Context& ctx, Exam& exam) {
   add_task_item(ctx, exam, TaskKind::images_after_report);
+  if (levels::binds_texts(ctx.level()) && is_submitted(exam))
+    exam.submission.author_step = AuthorStep::sign_again;
   if (levels::reviews_removed_images(ctx.level()) && is_final(exam.state))
     open_task(ctx, exam, TaskKind::images_after_report, ctx.rules().task);
 }
@@ -164,6 +179,8 @@ Study take_study_off(Context& ctx, Exam& exam, std::string uid, const char* why)
   VIGIE_ASSERT(slot != studies.end());
   Study study = std::move(*slot);
   studies.erase(slot);
+  const bool is_ruled_out = std::string_view(why) == "regulator";  // any other may be linked again
+  if (is_ruled_out) uncount_study(exam, study);
   study.linked_by = {};
   study.changed = ctx.index;
   std::erase(exam.request.studies, uid);
@@ -184,8 +201,7 @@ Study take_study_off(Context& ctx, Exam& exam, std::string uid, const char* why)
   if (!has_study_in(exam, StudyState::gone)) close_task(ctx, exam, TaskKind::study_gone);
   if (study.state == StudyState::growing) complete_if_quiet(ctx, exam);
   // A study that stays with another exam is not listed as in doubt.
-  const bool is_unnoticed = std::string_view(why) != "regulator" &&
-                            exam.state == ExamState::acquiring &&
+  const bool is_unnoticed = !is_ruled_out && exam.state == ExamState::acquiring &&
                             !exams_linked_to(ctx.state, exam.request.establishment, uid).empty();
   if (is_unnoticed) open_stalled_task(ctx, exam);
   ctx.state.reindex(exam);

@@ -243,6 +243,52 @@ TEST(Studies, ASecondPatientUnderALinkedUidTakesTheLinkOff) {
   EXPECT_TRUE(has_task(night.exam(exam), TaskKind::study_identity));
 }
 
+TEST(Studies, AReportOnAWrongStudyDoesNotCoverTheRightOne) {
+  for (const bool is_unlinked_first : {false, true}) {
+    ImagingNight night;
+    Actor& anne = night.read(p_anne);
+    anne.next();
+    const ExamId exam = night.awaiting("N1", "P1");
+    night.report(night.study("1.1", "N1", "P1", StudyState::quiet, 300));
+    ASSERT_EQ(anne.sign(exam, 1).code, Errc::ok);
+    if (is_unlinked_first) night.settle(exam, "1.1", StudyAction::unlink);
+    night.report(night.study("1.2", "N1", "P1", StudyState::quiet, 280));
+    if (!is_unlinked_first) night.settle(exam, "1.1", StudyAction::unlink);
+    ASSERT_EQ(night.exam(exam).images, 280u);
+    EXPECT_TRUE(night.exam(exam).reports.back().is_partial) << is_unlinked_first;
+  }
+}
+
+TEST(Studies, AReportStaysCompleteWhenALaterWrongStudyIsUnlinked) {
+  ImagingNight night;
+  Actor& anne = night.read(p_anne);
+  anne.next();
+  const ExamId exam = night.awaiting("N1", "P1");
+  night.report(night.study("1.1", "N1", "P1", StudyState::quiet, 300));
+  ASSERT_EQ(anne.sign(exam, 1).code, Errc::ok);
+  night.report(night.study("1.2", "N1", "P1", StudyState::quiet, 280));
+  night.settle(exam, "1.2", StudyAction::unlink);
+  EXPECT_FALSE(night.exam(exam).reports.back().is_partial);
+}
+
+TEST(Studies, ATextThatWaitsForARegionReturnsWhenItsStudyIsDeleted) {
+  ImagingNight night;
+  Actor &anne = night.read(p_anne), &lea = night.read(p_lea);
+  anne.next();
+  const ExamId exam = night.awaiting("N1", "P1");
+  night.report(night.study("1.1", "N1", "P1", StudyState::quiet, 300));
+  const ExamId region =
+      anne.say(AskRead{exam, Purpose::region, {}, Region::abdomen_pelvis, {}, false, "?"}).exam;
+  anne.sign(exam, 1);
+  anne.next();
+  ASSERT_TRUE(night.exam(exam).submission.since);
+  night.report(night.study("1.1", "", "", StudyState::gone, 0));
+  night.report(night.study("1.2", "N1", "P1", StudyState::quiet, 280));
+  lea.next();
+  ASSERT_EQ(lea.sign(region, 2).code, Errc::ok);
+  EXPECT_FALSE(is_final(night.state(exam)));
+}
+
 TEST(Studies, AGatewayNeverOverridesARegulator) {
   ImagingNight night;
   const ExamId exam = night.awaiting("N1", "P1");
