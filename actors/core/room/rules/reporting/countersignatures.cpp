@@ -53,6 +53,11 @@ std::optional<Report> first_report_draft(const State& state, const Exam& exam) {
   return whole_report(state, exam, std::move(draft));
 }
 
+/// The text was outdated before the review was asked, so nothing tells its reviewer of the change.
+bool predates_review(const Report& text, const Exam& exam, const Exam& review) {
+  return is_outdated(text, exam) && (review.stops.all & bearing_on_report).empty();
+}
+
 /// The report of a split exam as it would be with these texts, each in its author's region.
 Report joined_draft(const State& state, Exam copy, const std::vector<const Report*>& texts,
                     Report basis) {
@@ -68,8 +73,9 @@ Report joined_draft(const State& state, Exam copy, const std::vector<const Repor
 }
 
 /// One text for all that is held: the newest correction, followed by the addenda that it lacks.
-std::optional<Report> revision_draft(const State& state, const Exam& exam) {
+std::optional<Report> revision_draft(const State& state, const Exam& exam, const Exam& review) {
   std::vector<const Report*> texts = texts_to_review(exam);
+  std::erase_if(texts, [&](const Report* text) { return predates_review(*text, exam, review); });
   if (texts.empty() || !has_space_for_text(exam)) return std::nullopt;
   const Report* first = texts.front();
   for (const Report* text : texts) {
@@ -92,6 +98,7 @@ std::optional<Report> revision_draft(const State& state, const Exam& exam) {
 /// A reviewer who took the review after the order changed would take the draft for a text about the
 /// new order. They get it once they have acknowledged the change.
 bool hides_change(const Exam& review, const Exam& exam, const Report& draft) {
+  if (is_open(exam) && predates_review(draft, exam, review)) return true;
   if (!has(review.flags, ExamFlag::unacked_change)) return false;
   const auto is_unknown_to_reviewer = [&](const Report* text) {
     return is_outdated(*text, exam) && text->basis.order != order_shown_to(review, review.reader);
@@ -101,11 +108,13 @@ bool hides_change(const Exam& review, const Exam& exam, const Report& draft) {
 }
 
 /// The reviewer was shown these texts, and their own replaces them.
-void settle_reviewed_texts(Exam& exam, const Report& draft) {
+void settle_reviewed_texts(Exam& exam, const Exam& review, const Report& draft) {
   if (is_final(exam.state)) {
     // The draft of an unsplit exam has only one author's correction.
     for (Report& held : exam.held_texts) {
-      if (held.kind == ReportKind::withdrawal) continue;  // no draft has it
+      const bool is_in_no_draft =
+          held.kind == ReportKind::withdrawal || predates_review(held, exam, review);
+      if (is_in_no_draft) continue;
       held.settled |= held.kind != ReportKind::correction || held.author == draft.author ||
                       !exam.regions.empty();
     }
@@ -138,7 +147,7 @@ void sign_for_author(Context& ctx, Exam& exam, const Exam& review, Report text,
   text.kind = draft.kind;
   text.basis.handed_over = draft.basis.handed_over;
   note_shown(ctx, exam, text.author);
-  settle_reviewed_texts(exam, draft);
+  settle_reviewed_texts(exam, review, draft);
   if (exam.countersignatures.size() >= countersignatures_max)
     exam.countersignatures.erase(exam.countersignatures.begin());
   exam.countersignatures.push_back({text.id, draft});
@@ -158,7 +167,7 @@ std::optional<Report> draft_to_countersign(const State& state, const Exam& revie
   const Exam* exam = state.exams().find(review.parent);
   if (!exam || !levels::frees_waiting_author(state.scalars().level)) return std::nullopt;
   auto draft = is_open(*exam)          ? first_report_draft(state, *exam)
-               : is_final(exam->state) ? revision_draft(state, *exam)
+               : is_final(exam->state) ? revision_draft(state, *exam, review)
                                        : std::nullopt;
   if (!draft || hides_change(review, *exam, *draft)) return std::nullopt;
   draft->index = newest_text(*exam);

@@ -205,7 +205,9 @@ std::string distribute_blocks(Exam& exam, ExamId own, const Report& text, bool m
       handled.push_back(region->reading);
       // A held correction must not undo a newer one by a colleague.
       if (may_edit && region->text.index > text.index) continue;
-      if (may_edit && text.critical.empty()) region->text.critical.clear();
+      // A correction does not inherit the mark of an outdated text, so it cannot have dropped it.
+      if (may_edit && text.critical.empty() && !is_outdated(region->text, exam))
+        region->text.critical.clear();
       if (block.text.empty() || is_copy_of_region(*region, block.text)) continue;
       if (may_edit) {
         edit_region(*region, block.text, text);
@@ -272,7 +274,14 @@ void store_edited_report(Exam& exam, const Report& text, PersonId author) {
 void store_addendum(Exam& exam, Report text, PersonId author) {
   RegionText& own = region_slot(exam, own_reading(exam, author));
   text.text = distribute_blocks(exam, own.reading, text, false);
-  append_addendum(own.text, text);
+  // Later versions leave out a discarded text, and must not leave out the addendum with it.
+  if (own.text.settled && is_outdated(own.text, exam)) {
+    edit_region(own, text.text, text);
+    own.text.critical = text.critical;
+    own.awaits_review = false;
+  } else {
+    append_addendum(own.text, text);
+  }
   if (text.author != own.text.author) own.edited_by = text.author;
 }
 

@@ -324,6 +324,63 @@ TEST_F(Recalls, ASplitReportCoversOnlyTheImagesThatEachRegionWasReadOn) {
   EXPECT_FALSE(received().back().contains("IMAGES_NON_LUES"));
 }
 
+TEST_F(Recalls, AnAddendumToADiscardedRegionSurvivesTheNextCorrection) {
+  start_knee(anne);
+  ask(anne, Purpose::region);
+  sign(lea, take(lea), "spleen");
+  set_side(night, exam, Side::right);
+  acknowledge_change(anne);
+  sign(anne, exam, "normal head");
+  ASSERT_EQ(night.head().say(CloseTask{exam, TaskKind::ack_change, "not needed"}).code, Errc::ok);
+  const ReviseReport addendum{exam,  {++id},    ReportKind::addendum, "free fluid", "FLUID",
+                              false, revision()};
+  ASSERT_EQ(lea.say(addendum).code, Errc::ok);
+  ASSERT_EQ(revise(anne, ReportKind::correction, "old infarct").code, Errc::ok);
+  EXPECT_TRUE(says("old infarct") && says("free fluid") && !says("spleen"));
+  EXPECT_EQ(newest().critical, "FLUID");
+}
+
+TEST_F(Recalls, AColleaguesCorrectionKeepsTheMarkOfAnOutdatedRegion) {
+  start_knee(anne);
+  ask(anne, Purpose::region);
+  sign(lea, take(lea), "spleen", "RUPTURE");
+  sign(anne, exam, "normal head", "", shown());
+  std::string whole = newest().text;
+  whole.replace(whole.find("normal head"), 6, "bruised");
+  set_side(night, exam, Side::right);
+  ASSERT_EQ(
+      anne.say(ReviseReport{exam, {++id}, ReportKind::correction, whole, "", false, revision()})
+          .code,
+      Errc::ok);
+  ASSERT_EQ(confirm(lea).code, Errc::ok);
+  EXPECT_TRUE(says("spleen") && says("bruised head"));
+  EXPECT_EQ(newest().critical, "RUPTURE");
+}
+
+TEST_F(Recalls, ADraftLacksAHeldTextThatWasOutdatedBeforeItsReview) {
+  start_knee(bruno);
+  sign(bruno, exam, "Genou normal.");
+  countersign(take(lea), "Genou normal.");
+  revise(bruno, ReportKind::addendum, left_finding);
+  sign(lea, take(lea), "Je ne suis pas d'accord.");
+  move_to_other_patient(night, exam);
+  bruno.say(ReviseReport{
+      exam, {++id}, ReportKind::correction, "Entorse.", "", false, revision(), shown()});
+  EXPECT_EQ(draft(take(lea)).text, "Entorse.");
+}
+
+TEST_F(Recalls, TheDutyHeadCannotSayThatLaterImagesWereRead) {
+  start_knee(anne);
+  sign(anne, exam, "Genou normal.");
+  night.node(marseille, ImagesProgress{{exam, {}}, 400});
+  const CloseTask close{exam, TaskKind::images_after_report, "phoned"};
+  ASSERT_EQ(night.head().say(close).code, Errc::ok);
+  EXPECT_TRUE(received().back().contains("IMAGES_NON_LUES"));
+  revise(anne, ReportKind::addendum, "Nothing on the later images.");
+  ASSERT_EQ(anne.say(close).code, Errc::ok);
+  EXPECT_FALSE(received().back().contains("IMAGES_NON_LUES"));
+}
+
 TEST_F(Recalls, AResidentsUnreviewedRegionDoesNotReturnWithTheFormerOrder) {
   start_knee(anne);
   ask(anne, Purpose::region);
