@@ -13,6 +13,7 @@
 #include "actors/core/room/rules/filing.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/rules/local_orders.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/notices.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
@@ -38,9 +39,9 @@ bool is_new_order(const Context& ctx, const OrderRecord& known, const OrderRecor
 
 /// One number, two patients. A report can be kept as late if a change of identity explains that.
 /// A waiting order gets its own exam in any case, so that no patient is lost.
-bool is_other_patients(const State& state, const Exam& shared, const Exam& local) {
-  if (is_same_patients_order(state, local, shared)) return false;
-  return !is_final(local.state) || (!was_amended(shared) && !was_amended(local));
+bool is_other_patients(const State& state, const Exam& shared, const Arrival& arrival) {
+  if (arrival.is_order_of(state, shared)) return false;
+  return !is_final(arrival.exam.state) || (!was_amended(shared) && !was_amended(arrival.exam));
 }
 
 /// A copy whose original has closed unread becomes a new exam, which takes over the order's number.
@@ -67,7 +68,7 @@ ExamId same_exam(const Context& ctx, const Arrival& arrival, const OrderRecord& 
   if (original && (known || ctx.state.orders().find(original))) return original;
   if (!known || !order.exam || is_new_order(ctx, *known, order, local)) return {};
   const Exam* shared = ctx.state.exams().find(known->exam);
-  return shared && is_other_patients(ctx.state, *shared, local) ? ExamId{} : known->exam;
+  return shared && is_other_patients(ctx.state, *shared, arrival) ? ExamId{} : known->exam;
 }
 
 bool was_erased(const State& state, ExamId exam, EstablishmentId hospital) {
@@ -318,6 +319,14 @@ void limit_to_present(const Context& ctx, Exam& exam) {
   }
 }
 
+/// A room below level 13 keeps no former patient, so only the message can show that an order which
+/// it has moved to another patient is the shared room's.
+ExamId exam_of_same_message(const Context& ctx, const OrderRecord& order) {
+  const OrderRecord* known = order.exam ? ctx.state.order_of(order.key) : nullptr;
+  const bool is_same = known && known->content == order.content && levels::binds_texts(ctx.level());
+  return is_same ? known->exam : ExamId{};
+}
+
 /// @return false: this revision, or a newer one, was imported before.
 bool import_exam(Context& ctx, Arrival arrival, const ExamTransfer& transfer) {
   Exam& exam = arrival.exam;
@@ -341,6 +350,7 @@ bool import_exam(Context& ctx, Arrival arrival, const ExamTransfer& transfer) {
   }
   limit_to_present(ctx, exam);
   if (levels::binds_texts(ctx.level())) replay::infer_bases(exam);
+  arrival.same_message = exam_of_same_message(ctx, transfer.order);
   record.exam = place_arrival(ctx, arrival, transfer.order);
   store_import(ctx, std::move(record));
   note_end_of_cut(ctx);
@@ -362,6 +372,10 @@ bool has_event(const Exam& exam, EventKind kind, LogIndex after) {
   return std::ranges::any_of(exam.timeline, [&](const TimelineItem& item) {
     return item.index > after && is_event(item, kind);
   });
+}
+
+bool Arrival::is_order_of(const State& state, const Exam& shared) const {
+  return same_message == shared.id || is_same_patients_order(state, exam, shared);
 }
 
 bool Arrival::has_new(EventKind kind) const {

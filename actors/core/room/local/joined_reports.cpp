@@ -10,6 +10,7 @@
 #include "actors/core/room/rules/filing.hpp"
 #include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/rules/late_text.hpp"
+#include "actors/core/room/rules/local_orders.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/notices.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
@@ -241,6 +242,8 @@ void store_as_late_report(Context& ctx, Exam& exam, const Exam& local, Report re
     return;
   }
   if (was_sent_as_preliminary(local, report)) ask_to_phone_late(ctx, exam, report);
+  // Its reason is no finding, so the final report must not quote it.
+  if (report.kind == ReportKind::withdrawal) report.sent_locally = LocalSending::none;
   (void)keep_late(ctx, exam, std::move(report));
   if (was_version && is_open(exam)) open_other_exam_conflict(ctx, exam);
 }

@@ -10,6 +10,7 @@
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/instructions.hpp"
 #include "actors/core/room/rules/late_text.hpp"
+#include "actors/core/room/rules/local_orders.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/notices.hpp"
 #include "actors/core/room/rules/omitted_arguments.hpp"
@@ -64,7 +65,7 @@ void join_order(Context& ctx, Exam& exam, const Arrival& arrival) {
   const Bits128 agreed = arrival.before ? arrival.before->order : local.local.shared_order;
   const bool is_changed_there = agreed ? theirs != agreed : was_amended(local);
   const bool is_changed_here = agreed ? ours != agreed : was_amended(exam);
-  const bool has_same_patient = agreed || is_same_patients_order(ctx.state, local, exam);
+  const bool has_same_patient = agreed || arrival.is_order_of(ctx.state, exam);
   Assessment there = local_assessment(ctx, arrival);
   if (there.impact == Impact::unassessed && is_only_renamed(ctx, exam, local))
     there.impact = Impact::inform;
@@ -417,7 +418,7 @@ void join_exam(Context& ctx, Exam& exam, Arrival arrival) {
   if (local.id != exam.id) add_missing(exam.local.numbers, {local.id}, limits::local_numbers_count);
   // Only the order's number says that they are one exam, and it may be of two patients.
   const bool is_in_doubt =
-      !local.local.shared && local.id != exam.id && !is_same_patients_order(ctx.state, local, exam);
+      !local.local.shared && local.id != exam.id && !arrival.is_order_of(ctx.state, exam);
   if (!is_in_doubt) join_progress(ctx, exam, arrival);
   join_reports(ctx, exam, arrival);
   warn_of_wrong_study(ctx, exam, arrival);

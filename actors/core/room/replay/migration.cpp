@@ -7,6 +7,7 @@
 #include "actors/core/room/replay/omitted_arguments.hpp"
 #include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/rules/local_orders.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
@@ -124,7 +125,11 @@ void infer_bases(Exam& exam) {
   if (has_missed_images) exam.submission.author_step = AuthorStep::sign_again;
   if (exam.orders.empty()) infer_orders(exam);
   exam.was_result_phoned |= was_result_phoned(exam);
-  for (Report& text : exam.reports) infer_basis(exam, text, is_outdated(exam, text));
+  for (Report& text : exam.reports) {
+    // A withdrawal is always sent, but an import can store it as a late report.
+    const bool is_withdrawal = text.kind == ReportKind::withdrawal;
+    infer_basis(exam, text, is_withdrawal ? misses_change(exam, text) : is_outdated(exam, text));
+  }
   for (Report& text : exam.held_texts)
     infer_basis(exam, text,
                 text.settled ? has_event(exam, EventKind::procedure_changed)

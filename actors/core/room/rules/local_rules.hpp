@@ -113,6 +113,9 @@ struct Arrival {
   std::optional<ImportRecord> before = {};  ///< of its previous import
   ExamId reserved_id = {};                  ///< in place of its own, which is taken
   const Exam* parent = nullptr;             ///< of a child exam, as the local room had it
+  ExamId same_message = {};  ///< the shared exam that the hospital's same message has made
+  /// It is the same order as `shared`, and not another patient's under that number.
+  bool is_order_of(const State& state, const Exam& shared) const;
   /// Does its timeline have that event since the previous import?
   bool has_new(EventKind kind) const;
   /// Was the report imported as a version before?

@@ -5,6 +5,7 @@
 
 #include "actors/core/room/replay/omitted_arguments.hpp"
 #include "actors/core/room/rules/bases.hpp"
+#include "actors/core/room/rules/local_orders.hpp"
 #include "actors/core/room/rules/omitted_arguments.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
 

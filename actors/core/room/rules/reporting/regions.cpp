@@ -9,6 +9,7 @@
 #include "actors/core/room/rules/bases.hpp"
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/rules/local_orders.hpp"
 #include "actors/core/room/rules/order_changes.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
 

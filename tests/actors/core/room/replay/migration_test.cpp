@@ -37,6 +37,44 @@ TEST(RecallsAtTheRise, APendingReportGoesOutAndAHeldOrOutdatedOneDoesNot) {
   EXPECT_TRUE(any_has(take_messages(night, outdated), left_finding));
 }
 
+TEST(RecallsAtTheRise, AnOrderThatALevel12RoomMovedAndCancelledStaysOneExam) {
+  TwoRooms rooms{.shared = Night(with_one_entry_node(), Level{12})};
+  rooms.open();
+  const Request order = with_patient(rooms.shared.request("K1"), 1, "ROUX");
+  const ExamId local = rooms.submit(order);
+  move_to_other_patient(rooms.local(), local);
+  ASSERT_EQ(rooms.local().node(marseille, Cancel{{local, {}}, "hospital"}).code, Errc::ok);
+  take_messages(rooms.local(), local);
+  ASSERT_EQ(rooms.shared.node(lyon, SetLevel{Level{13}}).code, Errc::ok);
+  const ExamId exam = rooms.shared.submit(marseille, order, "MSG-K1").exam;
+  ASSERT_EQ(rooms.hand_over(local), exam);
+  EXPECT_EQ(rooms.shared.exam(exam).state, ExamState::cancelled);
+}
+
+TEST(RecallsAtTheRise, TheReasonOfALocalWithdrawalIsNotQuotedAsAFinding) {
+  TwoRooms rooms{.shared = Night(with_one_entry_node(), Level{12})};
+  const ExamId exam = ready_knee(rooms.shared);
+  Actor& mia = rooms.open().read(p_mia);
+  const ExamId local = rooms.copy(exam);
+  Colleagues::take(mia);
+  ASSERT_EQ(mia.say(Sign{local, {}, {1}, left_finding}).code, Errc::ok);
+  set_side(rooms.local(), local, Side::right);
+  ASSERT_EQ(mia.say(ReviseReport{local, {2}, ReportKind::withdrawal, "Autre genou."}).code,
+            Errc::ok);
+  take_messages(rooms.local(), local);
+  ASSERT_EQ(rooms.shared.node(lyon, SetLevel{Level{13}}).code, Errc::ok);
+  set_side(rooms.shared, exam, Side::both);
+  rooms.local().wait(10_min);
+  rooms.hand_over(local);
+  set_side(rooms.shared, exam, Side::right);
+  Actor& anne = rooms.shared.read(p_anne);
+  Colleagues::take(anne);
+  const std::uint32_t revision = rooms.shared.exam(exam).stops.revision();
+  ASSERT_EQ(anne.say(Sign{exam, {}, {3}, "Genou droit normal.", "", revision}).code, Errc::ok);
+  const Messages all = take_messages(rooms.shared, exam);
+  EXPECT_TRUE(any_has(all, "Genou droit normal.") && !any_has(all, "Autre genou."));
+}
+
 TEST(RecallsAtTheRise, AChangeBetweenAnOfferAndItsAcceptanceIsUnseen) {
   Night night(three_centres(), Level{12});
   Actor& anne = night.read(p_anne);
