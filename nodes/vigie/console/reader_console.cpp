@@ -262,8 +262,13 @@ void ReaderConsole::print_question() {
 void ReaderConsole::started() {
   print_reading_started(current_exam_->exam);
   const std::string number = place_.exam(current_exam_->exam);
-  note_reading(current_exam_->card);
   Watched& watched = orders_[number];
+  // A colleague who had the exam meanwhile has acknowledged its change, so `vu` would not be asked.
+  const bool has_missed_change = unsigned_ && unsigned_->exam == current_exam_->exam &&
+                                 !watched.order.is_changed &&
+                                 watched.known_revision != watched.order.revision;
+  if (has_missed_change && !lost_unsigned_) lost_unsigned_ = unsigned_;
+  note_reading(current_exam_->card);
   watched.known_revision = watched.order.is_changed ? 0 : watched.order.revision;
   if (news_.awaits(number)) news_.query_readings(number);  // no event came while it was set aside
   if (current_exam_->card->purpose != Purpose::supervision) return;

@@ -59,7 +59,9 @@ void ReaderConsole::note_finished(ExamId exam) {
 std::string ReaderConsole::lost_before(const Errand& errand) const {
   if (errand.word.contains(' ')) return {};  // such as "tardif N", which names its exam
   for (const auto& card : {lost_unsigned_, unsigned_}) {
-    if (card && place_.exam(card->exam) != errand.exam) return place_.exam(card->exam);
+    const bool is_former_order = card && unsigned_ && card->revision != unsigned_->revision;
+    if (is_former_order || (card && place_.exam(card->exam) != errand.exam))
+      return place_.exam(card->exam);
   }
   return {};
 }

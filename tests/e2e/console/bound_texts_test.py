@@ -166,6 +166,23 @@ def test_a_piped_text_never_reaches_the_next_patient(scanned: Scan, program: Ope
     assert versions(staff, second) == [LEFT]
 
 
+def test_a_piped_text_misses_no_change_that_a_colleague_acknowledged(scanned: Scan, program: OpenProgram,
+                                                                     staff: Staff, ris: Ris) -> None:
+    exam = scanned()
+    reader = reading(program(), exam)
+    take_away(staff, exam)
+    staff.start_reading(RESIDENT, exam)
+    ris.change(exam, patient="P-OTHER", name="AUTRE^Paul")
+    staff.acknowledge_change(RESIDENT, exam)
+    staff.do(RESIDENT, "release", exam, reason="conflict")
+    staff.do(DUTY_HEAD, "direct", exam, reader=str(SENIOR), reason="Seul disponible")
+    wait_until("the exam's return", lambda: sum(row["op"] == "reading" for row in reader.said) == 2)
+    reader.type(f"signer {BLEED}")
+    reader.hears("refused", why="exam_not_named")
+    reader.type(f"signer --examen {exam} {LEFT}")
+    reader.hears("signed", exam=exam, code="ok")
+
+
 def test_a_late_text_frees_the_pipe_again(scanned: Scan, program: OpenProgram, staff: Staff) -> None:
     first = scanned()
     reader = reading(program(), first)
