@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 import vigie
+from vigie.outbox import WARNING_SECONDS
 
 from federation.board import BoardServer
 from support.knees import LEFT, RIGHT, change_to_right_knee, scanned_left_knee
@@ -131,6 +132,16 @@ def test_a_short_timeout_does_not_skip_the_read_back(workstations: Workstations,
     assert exam.sign(RIGHT, timeout=0).status == "queued"
     wait_for_event(reader, "TextRefused")
     assert (sent_texts(staff, number), accepted(reader).unsent_text) == ([], RIGHT)
+
+
+def test_a_text_that_is_refused_after_its_author_may_have_left_is_sent(workstations: Workstations, ris: Ris,
+                                                                       staff: Staff) -> None:
+    number, reader = scanned_left_knee(ris, staff), log_in(workstations)
+    exam = accepted(reader)
+    with workstations.relays["python"].gap("late"):
+        assert exam.sign(RIGHT, timeout=WARNING_SECONDS + 0.5).status == "queued"
+    ris.wait_for(number, RIGHT)
+    assert "unconfirmed_side" in staff.tasks(number)
 
 
 def test_a_text_from_before_a_restart_is_sent_and_questioned(workstations: Workstations, ris: Ris,

@@ -165,6 +165,8 @@ class Outbox:
 
     def _take_reply(self, text: Text, reply: Json) -> None:
         with self.link.changed:
+            if reply.get("why") == "side_unconfirmed" and not text.waiting_calls and text.queue_mark():
+                return  # it has become a queued text since it left, and is sent again as one
             text.is_in_doubt, text.retry_at = True, now() + RETRY_SECONDS
             if reply["code"] == "kept":
                 text.live_until = 0
