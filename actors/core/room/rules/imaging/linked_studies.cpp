@@ -80,8 +80,8 @@ void list_study(Exam& exam, const std::string& uid) {
   std::erase_if(exam.imaging.priors, [&](const Prior& prior) { return prior.uid == uid; });
 }
 
-/// T75: a text that was written on a wrong study does not cover the one that replaces it. Call it
-/// before the exam's images are counted again.
+/// T75: a text that was written on a wrong or deleted study does not cover the one that replaces
+/// it. Call it before the exam's images are counted again.
 void uncount_study(Exam& exam, const Study& wrong) {
   for_each_text(exam, [&](Report& text) {
     std::uint32_t& covered = text.basis.images;
@@ -147,6 +147,7 @@ void store_study(Context& ctx, Exam& exam, Study study) {
   const bool is_new = slot == studies.end();
   if (is_new) slot = studies.emplace(studies.end());
   const Study before = std::exchange(*slot, study);
+  if (study.state == StudyState::gone) uncount_study(exam, before);
   const std::uint32_t total_before = std::exchange(exam.images, image_total(exam));
   const bool has_grown = is_new || study.images > before.images;
   if (is_new) {

@@ -2,6 +2,7 @@
 #include <functional>
 #include <random>
 
+#include "messages/types/node/basis.hpp"
 #include "tests/actors/core/room/imaging_night.hpp"
 
 namespace vigie::room::test {
@@ -287,6 +288,7 @@ TEST(Studies, ATextThatWaitsForARegionReturnsWhenItsStudyIsDeleted) {
   lea.next();
   ASSERT_EQ(lea.sign(region, 2).code, Errc::ok);
   EXPECT_FALSE(is_final(night.state(exam)));
+  EXPECT_TRUE(lacks_images(night.exam(exam).regions.front().text, night.exam(exam)));
 }
 
 TEST(Studies, AGatewayNeverOverridesARegulator) {
