@@ -86,10 +86,6 @@ bool awaits_confirmation(const Exam& exam) {
                              [&](const auto& one) { return awaits_author(exam, one); });
 }
 
-void discard_outdated_regions(Exam& exam) {
-  for (RegionText& region : exam.regions) region.text.settled |= awaits_author(exam, region);
-}
-
 void exclude_unreviewed_regions(Exam& exam) {
   for (RegionText& region : exam.regions) {
     if (region.awaits_review && is_outdated(region.text, exam))

@@ -55,7 +55,10 @@ std::optional<Report> first_report_draft(const State& state, const Exam& exam) {
 
 /// The text was outdated before the review was asked, so nothing tells its reviewer of the change.
 bool predates_review(const Report& text, const Exam& exam, const Exam& review) {
-  return is_outdated(text, exam) && (review.stops.all & bearing_on_report).empty();
+  const Concerns changes = outdated_by(text, exam), told = review.stops.all & bearing_on_report;
+  // A stop can give a new procedure another name, such as its region.
+  const Concerns untold = (changes & Concerns::of(Concern::patient, Concern::side)).without(told);
+  return !changes.empty() && (told.empty() || !untold.empty());
 }
 
 /// The report of a split exam as it would be with these texts, each in its author's region.

@@ -11,6 +11,7 @@
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/rules/local_rules.hpp"
+#include "actors/core/room/rules/recalls.hpp"
 #include "actors/core/room/rules/shared_readings.hpp"
 #include "messages/types/node/region_headings.hpp"
 
@@ -18,6 +19,8 @@ namespace vigie::room {
 namespace {
 
 constexpr std::string_view addendum_line = "\n\nADDENDUM\n";
+constexpr std::string_view discarded_text_notice =
+    "Non couvert par ce compte rendu, hormis l'addendum qui suit.";
 
 /// Two readings of one region, such as two limbs, are numbered.
 std::string title_of(const Exam& exam, const RegionText& one) {
@@ -271,17 +274,20 @@ void store_edited_report(Exam& exam, const Report& text, PersonId author) {
   }
 }
 
+/// Later versions leave out a discarded text, and must not leave out its addendum with it.
+void add_to_text(const Exam& exam, RegionText& region, const Report& addendum) {
+  if (region.text.settled && is_outdated(region.text, exam)) {
+    edit_region(region, discarded_text_notice, addendum);
+    region.text.critical.clear();
+    region.awaits_review = false;
+  }
+  append_addendum(region.text, addendum);
+}
+
 void store_addendum(Exam& exam, Report text, PersonId author) {
   RegionText& own = region_slot(exam, own_reading(exam, author));
   text.text = distribute_blocks(exam, own.reading, text, false);
-  // Later versions leave out a discarded text, and must not leave out the addendum with it.
-  if (own.text.settled && is_outdated(own.text, exam)) {
-    edit_region(own, text.text, text);
-    own.text.critical = text.critical;
-    own.awaits_review = false;
-  } else {
-    append_addendum(own.text, text);
-  }
+  add_to_text(exam, own, text);
   if (text.author != own.text.author) own.edited_by = text.author;
 }
 
@@ -320,6 +326,19 @@ bool awaits_author(const Exam& exam, const RegionText& region) {
   // The reader of an open exam writes a new main text, so it needs no confirmation.
   const bool is_rewritten = !region.reading && is_open(exam);
   return !is_rewritten && !region.text.settled && is_outdated(region.text, exam);
+}
+
+void discard_outdated_regions(Exam& exam) {
+  for (RegionText& region : exam.regions) {
+    if (!awaits_author(exam, region)) continue;
+    region.text.settled = true;
+    const std::string discarded = region.text.text;
+    for (const Report& sent : exam.reports) {
+      const bool is_its_addendum = sent.kind == ReportKind::addendum &&
+                                   discarded.contains(std::string(addendum_line) + sent.text);
+      if (is_its_addendum && !is_outdated(sent, exam)) add_to_text(exam, region, sent);
+    }
+  }
 }
 
 bool is_for_same_exam(const Exam& exam, const Report& earlier, const Report& text) {

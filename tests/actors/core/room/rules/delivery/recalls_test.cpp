@@ -325,19 +325,24 @@ TEST_F(Recalls, ASplitReportCoversOnlyTheImagesThatEachRegionWasReadOn) {
 }
 
 TEST_F(Recalls, AnAddendumToADiscardedRegionSurvivesTheNextCorrection) {
-  start_knee(anne);
-  ask(anne, Purpose::region);
-  sign(lea, take(lea), "spleen");
-  set_side(night, exam, Side::right);
-  acknowledge_change(anne);
-  sign(anne, exam, "normal head");
-  ASSERT_EQ(night.head().say(CloseTask{exam, TaskKind::ack_change, "not needed"}).code, Errc::ok);
-  const ReviseReport addendum{exam,  {++id},    ReportKind::addendum, "free fluid", "FLUID",
-                              false, revision()};
-  ASSERT_EQ(lea.say(addendum).code, Errc::ok);
-  ASSERT_EQ(revise(anne, ReportKind::correction, "old infarct").code, Errc::ok);
-  EXPECT_TRUE(says("old infarct") && says("free fluid") && !says("spleen"));
-  EXPECT_EQ(newest().critical, "FLUID");
+  for (const bool is_discarded_first : {false, true}) {
+    start_knee(anne);
+    ask(anne, Purpose::region);
+    sign(lea, take(lea), "spleen");
+    set_side(night, exam, Side::right);
+    acknowledge_change(anne);
+    sign(anne, exam, "normal head");
+    const CloseTask discard{exam, TaskKind::ack_change, "not needed"};
+    if (is_discarded_first) night.head().say(discard);
+    lea.say(
+        ReviseReport{exam, {++id}, ReportKind::addendum, "free fluid", "FLUID", false, revision()});
+    if (!is_discarded_first) night.head().say(discard);
+    ASSERT_FALSE(is_due(TaskKind::ack_change));
+    ASSERT_EQ(revise(anne, ReportKind::correction, "old infarct").code, Errc::ok);
+    EXPECT_TRUE(says("old infarct") && says("free fluid") && says("Non couvert") &&
+                !says("spleen"));
+    EXPECT_EQ(newest().critical, "FLUID");
+  }
 }
 
 TEST_F(Recalls, AColleaguesCorrectionKeepsTheMarkOfAnOutdatedRegion) {
@@ -366,7 +371,11 @@ TEST_F(Recalls, ADraftLacksAHeldTextThatWasOutdatedBeforeItsReview) {
   move_to_other_patient(night, exam);
   bruno.say(ReviseReport{
       exam, {++id}, ReportKind::correction, "Entorse.", "", false, revision(), shown()});
-  EXPECT_EQ(draft(take(lea)).text, "Entorse.");
+  const ExamId review = take(lea);
+  EXPECT_EQ(draft(review).text, "Entorse.");
+  set_side(night, exam, Side::right);
+  lea.say(AckChange{{review, {}}, {}, {}, {}, night.exam(review).stops.revision()});
+  EXPECT_EQ(draft(review).text, "Entorse.") << "the reviewer was told only about the side";
 }
 
 TEST_F(Recalls, TheDutyHeadCannotSayThatLaterImagesWereRead) {
