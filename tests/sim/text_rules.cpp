@@ -166,7 +166,9 @@ bool TextRules::is_dealt_with(const Step& step, const Line& line) {
   const SettleLate* choice = step.done<SettleLate>();
   if (choice && line.is_submitted) return true;
   const RegionText* region = stored_region(step.find(step.parent), line);
-  if (region && region->text.settled && step.closes(TaskKind::ack_change)) return true;
+  // Of a discarded region that has an addendum, only the addendum remains.
+  const bool is_discarded = region ? region->text.settled : line.place == Place::outdated;
+  if (is_discarded && step.closes(TaskKind::ack_change)) return true;
   switch (line.place) {
     case Place::late:
       // The adopted text of a child exam must still reach the parent.

@@ -21,6 +21,13 @@ const Report* find_report(const Exam& exam, ReportId id) {
   return at == exam.reports.end() ? nullptr : &*at;
 }
 
+/// Below level 13, a revision under the id of a preliminary report counts as sent already.
+const Report* find_revision(Level level, const Exam& exam, ReportId id) {
+  if (levels::binds_texts(level)) return find_report(exam, id);
+  const auto at = std::ranges::find(exam.reports, id, &Report::id);
+  return at == exam.reports.end() ? nullptr : &*at;
+}
+
 /// Below level 12 the exam's reader signed last, with a text that took in the regions. By now the
 /// last region has made the report final, so that text corrects it.
 bool follows_joined_report(const Context& ctx, const Exam& exam, const Sign& command) {
@@ -185,8 +192,8 @@ Refusal check(const Attempt& ctx, const ReviseReport& command) {
   if (!command.report || command.kind < ReportKind::addendum || command.text.empty())
     return refuse(Errc::bad_value, Why::report_parts);
   if (auto no = check_text(ctx, command.text)) return no;
-  const auto known = std::ranges::find(exam.reports, command.report, &Report::id);
-  if (known != exam.reports.end()) {
+  const Report* known = find_revision(ctx.level(), exam, command.report);
+  if (known) {
     Answer again = done_again(exam);
     if (known->kind == ReportKind::late && levels::reports_late_revisions(ctx.level())) {
       again.code = Errc::stale;

@@ -378,6 +378,14 @@ TEST_F(Recalls, ADraftLacksAHeldTextThatWasOutdatedBeforeItsReview) {
   EXPECT_EQ(draft(review).text, "Entorse.") << "the reviewer was told only about the side";
 }
 
+TEST_F(Recalls, AnAddendumUnderThePreliminaryReportsIdIsNoDuplicate) {
+  start_knee(anne);
+  anne.say(Preliminary{exam, {}, {77}, "Hemarthrose."});
+  sign(anne, exam, "Hemarthrose.");
+  EXPECT_FALSE(anne.say(ReviseReport{exam, {77}, ReportKind::addendum, left_finding}).duplicate);
+  EXPECT_TRUE(any_has(received(), left_finding));
+}
+
 TEST_F(Recalls, TheDutyHeadCannotSayThatLaterImagesWereRead) {
   start_knee(anne);
   sign(anne, exam, "Genou normal.");
