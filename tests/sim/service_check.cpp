@@ -47,8 +47,13 @@ WaitingP0 waiting_p0(const room::State& local) {
 }
 
 bool is_replay_by(Centre& centre, const Proposal& proposal) {
-  return proposal.door == centre.site &&
-         proposal.command == centre.platter().stored_messages.front().command;
+  if (proposal.door != centre.site) return false;
+  const StoredCommand& first = centre.platter().stored_messages.front();
+  // The listener assesses a stored change when it replays it, so only its order stays the same.
+  const auto* change = std::get_if<Amend>(&proposal.command);
+  if (change && std::holds_alternative<Amend>(first.command))
+    return change->request.key == first.key;
+  return proposal.command == first.command;
 }
 
 /// Whether a leader on the thin line has appended the centre's first stored message behind other

@@ -64,7 +64,11 @@ BasisRules::Orders BasisRules::shown_to(const Track& track, PersonId author,
                                         std::uint32_t revision) {
   if (revision != 0) {
     const auto later = track.by_revision.upper_bound(revision);
-    return later == track.by_revision.begin() ? track.all : Orders{std::prev(later)->second};
+    if (later == track.by_revision.begin()) return track.all;
+    const auto& [earlier, order] = *std::prev(later);
+    // One entry can make several stops. No card had the revisions in between.
+    const bool was_skipped = earlier != revision && later != track.by_revision.end();
+    return was_skipped ? Orders{order, later->second} : Orders{order};
   }
   const auto shown = track.shown.find(author);
   return shown == track.shown.end() ? track.all : shown->second;
@@ -130,6 +134,10 @@ void BasisRules::follow_imports(const Entry& entry, const ImportExams& command) 
       for (auto& [chart, filed] : hospital.charts) {
         if (filed.room == local.local.room && filed.exam == local.id)
           filed = {filed.named, 0, import->exam, import->index, !exam};
+      }
+      // Level 12 parks a text without its order, so no later rule can follow it up.
+      if (!exam && entry.state.scalars().level < first_level_) {
+        std::erase_if(hospital.charts, [](const auto& chart) { return chart.second.is_parked; });
       }
       // A room below level 13 does not keep an order's first names, so its import is cautious.
       hospital.has_changed |= hospital.was_renamed && !checked_from_.contains(local.local.room);
