@@ -137,7 +137,7 @@ void Host::apply(Now now, const std::vector<LogEntry>& entries) {
   failpoint(Failpoint::apply_after);
   event_counts_.count(effects.events);
   const bool is_redated =
-      std::ranges::count(effects.events, EventKind::clock_corrected, &Event::kind) > 0;
+      std::ranges::contains(effects.events, EventKind::clock_corrected, &Event::kind);
   batches_.publish(from, effects);
   if (is_redated) {
     leadership_.clock_corrected(now);

@@ -260,7 +260,7 @@ void Host::housekeep(Now now) {
   uploads_.expire(now.boot);
   for (const EstablishmentId id : shell_.ports.backlogged_hospitals()) {
     const Establishment* hospital = shell_.directory().establishment(id);
-    if (hospital && std::ranges::count(shell_.slowed.hospitals(), id) == 0)
+    if (hospital && !std::ranges::contains(shell_.slowed.hospitals(), id))
       telemetry::log_warning("hospital_slowed", {{"establishment", hospital->name}});
     shell_.slowed.add(now.boot, id);
   }

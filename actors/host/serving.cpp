@@ -34,7 +34,7 @@ SiteId centre_for(const room::State& state, PersonId person, const std::string& 
   const room::Session* known = state.session_of(person, Role::reader);
   const bool goes_on = known && (known->live || room::keeps_mode(*known, state.scalars().at));
   const Site* last = known ? state.directory().site(known->site) : nullptr;
-  const bool has_post = last && std::ranges::count(last->enrolled, known->post, &Post::name) > 0;
+  const bool has_post = last && std::ranges::contains(last->enrolled, known->post, &Post::name);
   const bool stays = post.empty() ? goes_on || has_post : goes_on && known->post == post;
   return stays ? SiteId{} : centre_of_reader(state.directory(), person, post, now);
 }

@@ -28,11 +28,11 @@ void add_privileges(const Directory& directory, GroupId id, Privileges& privileg
   const auto group = std::ranges::find(directory.groups, id, &ProviderGroup::id);
   if (group == directory.groups.end()) return;
   for (const Person& person : directory.people) {
-    const bool is_member = std::ranges::count(group->sites, person.site) > 0 ||
-                           std::ranges::count(group->establishments, person.institution) > 0;
+    const bool is_member = std::ranges::contains(group->sites, person.site) ||
+                           std::ranges::contains(group->establishments, person.institution);
     if (!is_member || !person.roles.contains(Role::reader)) continue;
     for (const Privilege& one : person.privileges) {
-      if (std::ranges::find(privileges, one) == privileges.end()) privileges.push_back(one);
+      if (!std::ranges::contains(privileges, one)) privileges.push_back(one);
     }
   }
 }

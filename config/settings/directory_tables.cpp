@@ -46,7 +46,7 @@ void read_post(TableReader& r, Site& site) {
   r.text(required("name"), post.name, 1, limits::name_bytes);
   r.choice("kind", post.kind,
            {{"centre", PostKind::centre}, {"host", PostKind::host}, {"home", PostKind::home}});
-  if (std::ranges::find(site.enrolled, post.name, &Post::name) != site.enrolled.end()) {
+  if (std::ranges::contains(site.enrolled, post.name, &Post::name)) {
     r.problem("name", in_quotes(post.name) + " again", "each post of a site once");
   }
   site.enrolled.push_back(std::move(post));

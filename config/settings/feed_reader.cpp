@@ -39,7 +39,7 @@ void read_finding_rule(TableReader& reader, const std::vector<std::string>& igno
   if (rule.positive.empty() && rule.doubt.empty()) {
     reader.problem("positive", "nothing", "at least one value in positive or doubt");
   }
-  if (std::ranges::count(ignored, code, support::lower_case) > 0) {
+  if (std::ranges::contains(ignored, code, support::lower_case)) {
     reader.problem("code", in_quotes(rule.code), "a code that is not in ignored_codes");
   }
 }
@@ -51,7 +51,7 @@ constexpr std::array<std::string_view, 11> versions = {"2.1",   "2.2", "2.3", "2
                                                        "2.5.1", "2.6", "2.7", "2.7.1", "2.8"};
 
 auto text_among(const auto& values) {
-  return text_if([&values](std::string_view text) { return std::ranges::count(values, text) > 0; });
+  return text_if([&values](std::string_view text) { return std::ranges::contains(values, text); });
 }
 
 template <std::size_t N>
@@ -170,8 +170,7 @@ void read_identifiers(TableReader& reader, FeedSettings& feed) {
   for (const std::string& name : reader.keys()) {
     std::vector<std::string> texts;
     reader.list(name.c_str(), texts, 1, 32, "a text of 1 to 128 bytes", text_if(is_short));
-    if (std::find(feed.establishments.begin(), feed.establishments.end(), name) ==
-        feed.establishments.end()) {
+    if (!std::ranges::contains(feed.establishments, name)) {
       reader.problem(name, in_quotes(name), "an establishment of this feed");
     }
     FeedIdentifiers found{name, {}, {}};

@@ -103,7 +103,7 @@ std::vector<RecipientFault> recipient_faults(const std::vector<FeedSettings>& fe
   std::vector<RecipientFault> out;
   for (const ReportRoute& route : routes) {
     for (const FeedSettings* feed : expect_reports[route.establishment]) {
-      if (!std::ranges::count(route.recipients, feed->name))
+      if (!std::ranges::contains(route.recipients, feed->name))
         out.push_back(not_a_recipient(*feed, route));
     }
     if (std::ranges::count(route.doors, site)) check_served(by_name, site, route, out);

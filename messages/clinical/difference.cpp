@@ -98,7 +98,7 @@ bool follows_protocol(const Procedure& known, const Procedure& stated, const Pro
 bool is_recoded_to_protocol(const Procedure& known, const Procedure& stated,
                             const Protocol* protocol) {
   if (!protocol || known.code == stated.code ||
-      std::ranges::count(protocol->procedure_codes, stated.code) == 0)
+      !std::ranges::contains(protocol->procedure_codes, stated.code))
     return false;
   const bool keeps_parts = std::ranges::all_of(known.parts, [&](BodyParts part) {
     return std::ranges::any_of(stated.parts, [&](BodyParts one) { return (one & part) != 0; });
@@ -151,7 +151,7 @@ struct ProcedureChange {
   /// @param found The impact of the differences that were recognised.
   bool needs_person(Impact found) const {
     if (protocol) {
-      if (std::ranges::count(protocol->procedure_codes, stated.code) > 0) return false;
+      if (std::ranges::contains(protocol->procedure_codes, stated.code)) return false;
       // Another national code is another act, even if the wording shows no difference.
       if (has_other_national_code(known, stated) && found != Impact::stop) return true;
     }

@@ -122,7 +122,7 @@ Patient patient_from(Identity who, std::string_view pid, std::string_view former
   out.numbers = patient_numbers(number_field(pid));
   // Beside PID-3, PID-2 holds another system's number.
   for (PatientNumber& one : patient_numbers(piece_of(pid, '|', 3))) {
-    if (std::ranges::count(out.numbers, one.number, &PatientNumber::number) > 0) continue;
+    if (std::ranges::contains(out.numbers, one.number, &PatientNumber::number)) continue;
     if (one.authority.empty() && one.oid.empty()) one.authority = "PID-2";
     out.numbers.push_back(std::move(one));
   }
@@ -160,7 +160,7 @@ void add_former_name(std::string& list, const Identity& before, const Identity& 
     entry += '^';
   }
   const auto known = pieces_of(list, '~');
-  if (entry.size() > entry_bytes_max || std::ranges::count(known, entry) > 0) return;
+  if (entry.size() > entry_bytes_max || std::ranges::contains(known, entry)) return;
   if (known.size() >= former_names_max) list.erase(known[0].size(), known[1].size() + 1);
   list.append(list.empty() ? "" : "~").append(entry);
 }

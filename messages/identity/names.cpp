@@ -95,7 +95,7 @@ bool is_part_of(std::string_view some, std::string_view all) {
   for (const std::string_view word : words) initials += word.substr(0, 1);
   return some == initials ||
          std::ranges::all_of(pieces_of(some, ' ', name_words_max), [&](auto one) {
-           return std::ranges::count(words, one) > 0 || (one.size() == 1 && initials.contains(one));
+           return std::ranges::contains(words, one) || (one.size() == 1 && initials.contains(one));
          });
 }
 

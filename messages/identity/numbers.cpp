@@ -38,7 +38,7 @@ PatientNumber own_number(const Patient& patient) {
 bool has_digits(const Patient& patient, const std::string& number) {
   const auto digits = [](const PatientNumber& id) { return without_leading_zeros(id.number); };
   return without_leading_zeros(patient.who.ipp) == without_leading_zeros(number) ||
-         std::ranges::count(patient.former_numbers, without_leading_zeros(number), digits) > 0;
+         std::ranges::contains(patient.former_numbers, without_leading_zeros(number), digits);
 }
 
 }  // namespace
@@ -78,7 +78,7 @@ bool may_be_mistyped(const Patient& one, const Patient& other) {
 
 NumberKind kind_of_number(std::string_view type, std::string_view authority, std::string_view oid) {
   const auto is_in = [&](std::initializer_list<std::string_view> types) {
-    return std::ranges::count(types, support::upper_case(type)) > 0;
+    return std::ranges::contains(types, support::upper_case(type));
   };
   if (oid.starts_with(ins_root) || authority.starts_with("ASIP-SANTE-INS")) {
     return NumberKind::national;

@@ -161,7 +161,7 @@ const Json* ObjectReader::require(std::string_view key) {
 }
 
 void ObjectReader::finish(Extras& extras) const {
-  if (is_as_declared_ && std::count(is_read_.begin(), is_read_.end(), false) == 0) return;
+  if (is_as_declared_ && !std::ranges::contains(is_read_, false)) return;
   ObjectWriter layout(items_.size());
   std::size_t at = 0;
   for (const auto& [key, value] : items_) {

@@ -50,13 +50,13 @@ std::vector<std::string> flag_names(ExamFlag flags) {
 
 bool ExamRow::has(ExamFlag any) const {
   for (const auto& [flag, name] : shown_flags) {
-    if (vigie::has(any, flag) && std::count(flags.begin(), flags.end(), name) > 0) return true;
+    if (vigie::has(any, flag) && std::ranges::contains(flags, name)) return true;
   }
   return false;
 }
 
 bool ExamRow::has(TaskKind kind) const {
-  return std::ranges::count(tasks, kind, &TaskRow::task) > 0;
+  return std::ranges::contains(tasks, kind, &TaskRow::task);
 }
 
 std::uint32_t ExamRow::unread_for(Role addressee) const {

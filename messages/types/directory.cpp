@@ -154,7 +154,7 @@ bool Agreement::covers(const Place& place, Modality modality) const {
   if (!modalities.contains(modality)) return false;
   if (establishments.empty() && entities.empty() && areas.empty()) return true;
   return std::binary_search(establishments.begin(), establishments.end(), place.establishment) ||
-         std::find(entities.begin(), entities.end(), place.entity) != entities.end() ||
+         std::ranges::contains(entities, place.entity) ||
          std::any_of(areas.begin(), areas.end(), [&](AreaId a) { return place.areas.has(a); });
 }
 
@@ -202,7 +202,7 @@ const Agreement* Directory::in_force(EstablishmentId where, Modality modality, U
   for (const Agreement& a : agreements) {
     const bool in_hours = a.bands == Set<Band>{} || (now != Band::none && a.bands.contains(now));
     const bool holds = in_hours && a.is_in_force(when) && a.covers(there, modality);
-    if (holds && std::ranges::find(full, a.name) == full.end()) return &a;
+    if (holds && !std::ranges::contains(full, a.name)) return &a;
   }
   return nullptr;
 }

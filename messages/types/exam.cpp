@@ -80,7 +80,7 @@ std::string_view name_of(StudyState state) { return name_in(study_states, state)
 std::vector<std::string> prior_uids(const Exam& exam) {
   std::vector<std::string> uids = exam.request.priors;
   for (const Prior& prior : exam.imaging.priors) {
-    const bool is_new = std::ranges::find(uids, prior.uid) == uids.end();
+    const bool is_new = !std::ranges::contains(uids, prior.uid);
     if (is_new && prior.doubt.empty() && uids.size() < limits::priors_count)
       uids.push_back(prior.uid);
   }

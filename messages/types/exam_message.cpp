@@ -15,13 +15,13 @@ const std::array<Role, 5>& addressees() {
 
 Role addressee_of(Role role) {
   if (role == Role::assistant) return Role::regulator;
-  return std::ranges::find(addressees(), role) != addressees().end() ? role : Role::none;
+  return std::ranges::contains(addressees(), role) ? role : Role::none;
 }
 
 bool is_unread(const Exam& exam, const ExamMessage& message) {
   const bool is_for_current_reader = message.to == Role::reader && exam.reader && is_open(exam);
   if (!is_for_current_reader) return message.read.empty();
-  return std::ranges::find(message.read, exam.reader, &ReadMark::by) == message.read.end();
+  return !std::ranges::contains(message.read, exam.reader, &ReadMark::by);
 }
 
 bool has_unread_message(const Exam& exam, Role addressee) {

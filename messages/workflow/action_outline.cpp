@@ -34,7 +34,7 @@ bool is_original(const Situation& s) { return s.exam.parent.empty(); }
 bool has_unread(const Situation& s) { return unread_count(s.exam, s.role) > 0; }
 bool has_question(const Situation& s) {
   // A list without a role has neither checked actions nor details. Release 0.3.0 sends no facts.
-  if (s.exam.facts && std::ranges::count(*s.exam.facts, replies::Fact::question_open) > 0)
+  if (s.exam.facts && std::ranges::contains(*s.exam.facts, replies::Fact::question_open))
     return true;
   return s.exam.state == ExamState::needs_info || s.checked(replies::ActionName::provide_info) ||
          (s.details && open_question(*s.details));
@@ -48,8 +48,8 @@ bool has_change_to_ack(const Situation& s) {
 }
 
 bool has_pending_instruction(const Situation& s) {
-  return std::ranges::count(s.exam.to_hospital, replies::InstructionReceipt::pending,
-                            &replies::InstructionRow::receipt) > 0;
+  return std::ranges::contains(s.exam.to_hospital, replies::InstructionReceipt::pending,
+                               &replies::InstructionRow::receipt);
 }
 
 bool has_text_to_confirm(const Situation& s) {
@@ -220,7 +220,7 @@ std::vector<std::string> allowed_commands(Situation s, Set<Role> roles) {
     s.role = static_cast<Role>(number);
     if (!roles.contains(s.role) || (s.role == Role::reader && !is_users_exam(s))) continue;
     for (const ActionDefinition& row : action_table()) {
-      if (std::ranges::count(unlisted, row.name) == 0 && fits_outline(row.name, s, s.exam.state))
+      if (!std::ranges::contains(unlisted, row.name) && fits_outline(row.name, s, s.exam.state))
         commands.insert(row.command);
     }
   }

@@ -41,7 +41,7 @@ std::optional<replies::Action> action_of(const ActionDefinition& row, const Situ
     if (!definition.only_for.empty()) {
       const replies::ActionField& first = action.fields.front();
       field.when = {first.key, std::string(definition.only_for)};
-      if (std::ranges::count(*first.options, field.when->value) == 0) continue;
+      if (!std::ranges::contains(*first.options, field.when->value)) continue;
     }
     action.fields.push_back(std::move(field));
   }
@@ -68,7 +68,7 @@ std::vector<replies::Action> valid_actions(const Situation& s) {
                                row.command == CommandNumber::settle_late;
     if ((needs_details && !s.details) || (row.name == read_here && !s.has_local_room)) continue;
     if (s.exam.checked ? !s.checked(row.name) : !is_likely(row.name, s)) continue;
-    if (std::ranges::count(actions, row.name, &replies::Action::name) > 0) continue;
+    if (std::ranges::contains(actions, row.name, &replies::Action::name)) continue;
     if (auto action = action_of(row, s)) actions.push_back(std::move(*action));
   }
   return actions;

@@ -337,7 +337,7 @@ Alert EventAlerts::take(const Event& event) {
 }
 
 Urgency waiting_urgency(const replies::ExamRow& exam) {
-  const bool is_vital = std::ranges::count(exam.flags, flag_name(VitalCue::procedure)) > 0;
+  const bool is_vital = std::ranges::contains(exam.flags, flag_name(VitalCue::procedure));
   return is_vital && exam.state != ExamState::held ? Urgency::p0 : exam.urgency;
 }
 

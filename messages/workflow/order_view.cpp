@@ -99,7 +99,7 @@ Arrangement arranged_payload(const auto& exam, Language language) {
   if (!asked.empty() && asked != hl7::procedure_words(exam.procedure)) {
     view.items.push_back({"procedure", asked});
   }
-  if (payload.cut && std::ranges::count(view.warnings, "cut", &replies::OrderItem::code) == 0) {
+  if (payload.cut && !std::ranges::contains(view.warnings, "cut", &replies::OrderItem::code)) {
     view.warnings.push_back(
         {"cut", view.words("Une partie de la demande manque : appelez l'hôpital.",
                            "A part of the request is missing: phone the hospital.")});
@@ -185,7 +185,7 @@ bool stop_for_warnings(Concern concern, Arrangement& view) {
                                                             {Concern::status, "wanted"},
                                                             {Concern::patient, "identity"}};
   return std::erase_if(view.warnings, [&](const replies::OrderItem& item) {
-           if (std::ranges::count(codes, std::pair(concern, std::string_view(item.code))) == 0)
+           if (!std::ranges::contains(codes, std::pair(concern, std::string_view(item.code))))
              return false;
            view.stop.push_back(label(Group::context, item.code, view.language) +
                                view.words(" : ", ": ") + item.text);

@@ -270,7 +270,7 @@ ExamCard request_of_exam(const replies::ExamDetail& exam) {
                                 stated.region == Region::unknown;
   request.region = is_from_protocol ? hl7::typed_procedure(exam.procedure).region : exam.region;
   if (exam.has(ExamFlag::phoned)) request.flags = ExamFlag::phoned;
-  if (std::ranges::count(exam.flags, flag_name(VitalCue::procedure)) > 0)
+  if (std::ranges::contains(exam.flags, flag_name(VitalCue::procedure)))
     request.vital_cue = VitalCue::procedure;
   request.age_class = exam.age_class;
   request.procedure = exam.procedure;

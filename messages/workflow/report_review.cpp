@@ -73,7 +73,7 @@ void ask_about_readings(const ReportFile& file, std::vector<ReviewQuestion>& que
 ReportFile report_file(const replies::ExamDetail& exam) {
   ReportFile file{exam.side, exam.sealed};
   file.is_cancel_asked = exam.has(ExamFlag::cancel_asked);
-  file.is_scan_in_progress = std::ranges::count(exam.flags, replies::in_progress_flag) > 0;
+  file.is_scan_in_progress = std::ranges::contains(exam.flags, replies::in_progress_flag);
   file.seen = exam.result_index;
   if (exam.parent.empty() || exam.countersign) file.readings = exam.opinions;
   for (const auto* messages : {&exam.parent_messages, &exam.messages}) {

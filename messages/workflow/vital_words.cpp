@@ -21,8 +21,8 @@ std::string pathway_of(const Protocol& protocol, const Directory& directory) {
   if (!known.empty()) return known.front().row->name;
   for (const Token& word : tokens_of(protocol.code.substr(0, protocol.code.rfind(" v")))) {
     const auto shares_word = [&](const Protocol& other) {
-      return !other.vital && std::ranges::count(tokens_of(other.code + ' ' + other.name), word.text,
-                                                &Token::text) > 0;
+      return !other.vital && std::ranges::contains(tokens_of(other.code + ' ' + other.name),
+                                                   word.text, &Token::text);
     };
     if (word.is_word() && !clinical::is_listed("modality", word.text) &&
         std::ranges::none_of(directory.protocols, shares_word))
@@ -81,7 +81,7 @@ bool has_technique(Tokens wording, const std::string& pathway) {
 bool is_only_vital_code(const std::string& code, const Protocol& protocol,
                         const Directory& directory) {
   const auto covers = [&](const Protocol& one) {
-    return std::ranges::count(one.procedure_codes, code) > 0;
+    return std::ranges::contains(one.procedure_codes, code);
   };
   return covers(protocol) && std::ranges::all_of(directory.protocols, [&](const Protocol& one) {
            return one.vital || !covers(one);

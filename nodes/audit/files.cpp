@@ -171,7 +171,7 @@ void Files::check_file() {
 }
 
 void Files::mark_unsynced(const std::shared_ptr<const OpenFile>& file) {
-  if (std::ranges::find(unsynced_, file) == unsynced_.end()) unsynced_.push_back(file);
+  if (!std::ranges::contains(unsynced_, file)) unsynced_.push_back(file);
 }
 
 OpenFiles Files::take_unsynced() { return std::exchange(unsynced_, {}); }

@@ -287,7 +287,7 @@ LineMatcher::LineMatcher(const PageRequest& request)
 
 bool LineMatcher::matches(const Line& line) const {
   const auto& exams = request_.exams;
-  return (exams.empty() || std::ranges::find(exams, line.exam) != exams.end()) &&
+  return (exams.empty() || std::ranges::contains(exams, line.exam)) &&
          (!request_.person || concerns(line, request_.person)) &&
          (!request_.with_reason || !line.access_reason().empty()) &&
          (request_.order.empty() || is_same_order(unescaped(line.order), request_.order)) &&

@@ -125,7 +125,7 @@ void Search::take_lines(SiteId site, Reader& reader, const Page& page) {
 }
 
 void Search::note_exam(ExamId exam) {
-  if (!exam || std::ranges::find(exams_, exam) != exams_.end()) return;
+  if (!exam || std::ranges::contains(exams_, exam)) return;
   is_too_broad_ = exams_.size() == PageRequest::exams_max;
   if (!is_too_broad_) exams_.push_back(exam);
 }

@@ -44,7 +44,7 @@ void read_on(const Source& source, UtcTime from, Reading& reading, Witnesses& wi
     if (page->trail != 0) reading.trails.insert(page->trail);
     for (std::string& problem : page->problems) {
       auto& all = verdict.problems;
-      const bool is_new = all.size() < reported_max && std::ranges::find(all, problem) == all.end();
+      const bool is_new = all.size() < reported_max && !std::ranges::contains(all, problem);
       if (is_new) all.push_back(std::move(problem));
     }
     for (auto& own : page->own) reading.checkpoints[own.sequence] = std::move(own.hash);

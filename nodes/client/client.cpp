@@ -112,7 +112,7 @@ std::vector<Endpoint> Client::changed_keys() const {
     const auto told = centre_keys_.find(endpoint.site);
     if (told == centre_keys_.end()) continue;
     const bool is_here = welcomed_ && connected_.site == endpoint.site;
-    const bool is_over = std::ranges::find(told->second, endpoint.key) == told->second.end();
+    const bool is_over = !std::ranges::contains(told->second, endpoint.key);
     const PublicKey key = is_here ? connected_.key : is_over ? told->second.back() : endpoint.key;
     if (std::exchange(endpoint.key, key) != key) changed.push_back(std::move(endpoint));
   }

@@ -128,8 +128,7 @@ void ReaderOutbox::on_stored(ReportId report) {
 }
 
 void ReaderOutbox::take_answer(const OutgoingPtr& text, Answer answer) {
-  if (std::ranges::count(pending_, text) == 0 || (text->answer && answer.code == Errc::kept))
-    return;
+  if (!std::ranges::contains(pending_, text) || (text->answer && answer.code == Errc::kept)) return;
   // The room gives no reason when it is sent a late report twice.
   if (answer.code == Errc::stale && answer.duplicate && answer.reason.why == Why::none)
     answer.reason.why = Why::report_kept;

@@ -25,7 +25,7 @@ TypedAnswer read_until(const std::string& exam, const std::vector<std::string>& 
     std::istringstream in(line);
     std::string word, number, rest;
     std::getline(in >> word >> number >> std::ws, rest);
-    if (number == exam && std::ranges::count(words, word) > 0) return {before, word, rest};
+    if (number == exam && std::ranges::contains(words, word)) return {before, word, rest};
     before += (before.empty() ? "" : "\n") + line;
   }
   return {};

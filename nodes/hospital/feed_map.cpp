@@ -32,7 +32,7 @@ std::vector<std::string> doors_of(const settings::FeedSettings& feed, const Dire
     if (known == nullptr) continue;
     for (const SiteId id : known->doors) {
       const Site* site = directory.site(id);
-      if (site != nullptr && std::find(out.begin(), out.end(), site->name) == out.end()) {
+      if (site != nullptr && !std::ranges::contains(out, site->name)) {
         out.push_back(site->name);
       }
     }
@@ -43,14 +43,13 @@ std::vector<std::string> doors_of(const settings::FeedSettings& feed, const Dire
 }  // namespace
 
 bool may_listen(const settings::FeedSettings& feed, std::string_view site) {
-  return feed.doors.empty() ||
-         std::find(feed.doors.begin(), feed.doors.end(), site) != feed.doors.end();
+  return feed.doors.empty() || std::ranges::contains(feed.doors, site);
 }
 
 bool is_door(const settings::FeedSettings& feed, const Directory& directory,
              std::string_view site) {
   const auto doors = doors_of(feed, directory);
-  return std::find(doors.begin(), doors.end(), site) != doors.end();
+  return std::ranges::contains(doors, site);
 }
 
 hl7::Feed map_feed(const settings::FeedSettings& feed, const Directory& directory,

@@ -117,7 +117,7 @@ void LinkMonitor::note_fault(const LiveFeed& live, LinkFault fault, const LinkPe
                            !labels.empty() && link->last_peer.certificate == peer.certificate,
                            std::ranges::any_of(labels, is_its_name),
                            !peer.address.empty() && link->last_peer.address == peer.address};
-    if (clues < best || std::ranges::count(clues, true) == 0) continue;
+    if (clues < best || !std::ranges::contains(clues, true)) continue;
     failing = std::exchange(best, clues) == clues ? whole : link;
   }
   if (failing) failing->inbound.note({fault});
@@ -266,7 +266,7 @@ std::string_view LinkMonitor::why_unready(const std::string& feed,
   std::string_view why = "unknown_feed";
   for (const auto& [name, link] : links_) {
     if (feed.empty() ? link.settings.trial || link.settings.engine : name != feed) continue;
-    if (!hospital.empty() && std::ranges::count(link.settings.establishments, hospital) == 0)
+    if (!hospital.empty() && !std::ranges::contains(link.settings.establishments, hospital))
       continue;
     if (link.active_since && (hospital.empty() || link.accepted.contains(hospital))) return {};
     why = "feed_inactive";

@@ -162,8 +162,8 @@ hl7::Sealed with_version(const Request& known) {
   hl7::Sealed sealed = hl7::unsealed(known.sealed);
   hl7::OrderVersion& version = sealed.version;
   if (version.side_origin == hl7::SideOrigin::none && known.side != Side::none) {
-    const bool is_assumed = std::ranges::count(sealed.context, hl7::Remark::side_by_code,
-                                               &hl7::ContextItem::remark) > 0;
+    const bool is_assumed =
+        std::ranges::contains(sealed.context, hl7::Remark::side_by_code, &hl7::ContextItem::remark);
     version.side = known.side;
     version.side_origin = is_assumed ? hl7::SideOrigin::table : hl7::SideOrigin::field;
   }

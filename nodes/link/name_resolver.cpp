@@ -75,7 +75,7 @@ NameResolver::~NameResolver() { set({}); }
 
 void NameResolver::set(const std::vector<std::string>& names) {
   std::erase_if(watches_, [&](const auto& entry) {
-    if (std::find(names.begin(), names.end(), entry.first) != names.end()) return false;
+    if (std::ranges::contains(names, entry.first)) return false;
     const std::lock_guard lock(entry.second->mutex);
     entry.second->found = nullptr;
     entry.second->ended.notify_all();

@@ -22,7 +22,7 @@ Peers::Peer::Peer(zmq::context_t& context, const LinkSettings& settings, const P
 
 Result<void> Peers::set(const std::vector<PeerAddress>& addresses) {
   for (auto at = peers_.begin(); at != peers_.end();) {
-    if (std::ranges::find(addresses, at->second->address) != addresses.end()) {
+    if (std::ranges::contains(addresses, at->second->address)) {
       ++at;
       continue;
     }
@@ -40,7 +40,7 @@ Result<void> Peers::set(const std::vector<PeerAddress>& addresses) {
   }
   names_.set(names);
   std::erase_if(addresses_, [&](const auto& known) {  // it will be told anew
-    return std::ranges::find(names, known.first) == names.end();
+    return !std::ranges::contains(names, known.first);
   });
   Result<void> result;
   for (const auto& address : addresses) {

@@ -53,7 +53,7 @@ std::function<void()> FeedBudgets::take_place(Feed feed, ConnectionId connection
 
 void FeedBudgets::enqueue(Feed feed, ConnectionId connection) {
   std::deque<ConnectionId>& queue = budgets_[feed].queue;
-  if (std::ranges::find(queue, connection) != queue.end()) return;
+  if (std::ranges::contains(queue, connection)) return;
   queue.push_back(connection);
   if (BootTime& since = budgets_[feed].slowed_since; !since) since = hospital::steady_now();
   metrics_.feed_slowed.of(feed->settings.name).add();

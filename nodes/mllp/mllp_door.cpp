@@ -216,7 +216,7 @@ void MllpDoor::Implementation::map(hospital::LiveFeed& live) {
   for (const auto& one : live.feed->establishments)
     live.hospitals.insert(directory->establishment(one.id)->name);
   const bool has_hospital = !live.hospitals.empty();
-  if (!has_hospital || std::ranges::count(live.feed->doors, settings.site) == 0) {
+  if (!has_hospital || !std::ranges::contains(live.feed->doors, settings.site)) {
     live.why_inactive = directory->sites.empty() ? Errc::busy
                         : has_hospital           ? Errc::bad_configuration
                                                  : Errc::unknown_establishment;

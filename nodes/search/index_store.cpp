@@ -190,7 +190,7 @@ Result<Places> places_of(Cursor& it, const Clause& clause, const Selection& sele
   for (const auto& [bucket, part] : by_bucket) {
     const auto read = scan_items(it, bucket, bucket, [&, &wanted = part](const Item& item) {
       const auto starts = [&](const Term& prefix) { return item.bytes.starts_with(prefix); };
-      const bool matches = std::ranges::count(wanted.terms, item.bytes) > 0 ||
+      const bool matches = std::ranges::contains(wanted.terms, item.bytes) ||
                            std::ranges::any_of(wanted.prefixes, starts);
       if (matches && least <= item.place && item.place <= greatest) places.push_back(item.place);
       return Visited::more;

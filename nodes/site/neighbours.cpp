@@ -34,8 +34,8 @@ void add_configured_peers(std::vector<link::PeerAddress>& peers,
   for (const link::PeerAddress& peer : configured) {
     const Key* known = directory.key_with(peer.key);
     const bool may_use = !known || (!known->revoked && known->node == peer.site);
-    const bool is_peer = std::ranges::count(peers, peer.site, &link::PeerAddress::site) > 0;
-    if (may_use && is_peer && std::ranges::count(peers, peer) == 0) peers.push_back(peer);
+    const bool is_peer = std::ranges::contains(peers, peer.site, &link::PeerAddress::site);
+    if (may_use && is_peer && !std::ranges::contains(peers, peer)) peers.push_back(peer);
   }
 }
 

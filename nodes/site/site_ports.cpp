@@ -165,7 +165,7 @@ void SitePorts::keys_turned() {
 /// Its peers turn it away then, or will; so whoever looks finds it here, too.
 void SitePorts::watch_own_key() {
   const auto keys = host_->directory().node_keys(host_->settings().self);
-  const bool is_good = keys.empty() || std::ranges::find(keys, own_key_) != keys.end();
+  const bool is_good = keys.empty() || std::ranges::contains(keys, own_key_);
   if (std::exchange(is_own_key_good_, is_good) == is_good || is_good) return;
   telemetry::log_error(
       "own_key_refused",

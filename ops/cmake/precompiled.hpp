@@ -77,7 +77,7 @@ bool use_key(Key key) {
   some = key;
   some.reset();
   return use_value(key, key) && set.contains(some.value_or(key)) && key < *some &&
-         std::find(copy.begin(), copy.end(), key) != copy.end();
+         std::ranges::contains(copy, key);
 }
 
 inline bool use_keys() {

@@ -24,7 +24,7 @@ class Labelled {
 
   /// Makes one handle for each of `values` and for "other".
   Labelled(std::vector<std::string> values, Make make) : make_(std::move(make)) {
-    if (std::find(values.begin(), values.end(), "other") == values.end()) values.push_back("other");
+    if (!std::ranges::contains(values, "other")) values.push_back("other");
     for (std::string& value : values) {
       Handle& handle = make_(value);
       by_value_.emplace(value, &handle);

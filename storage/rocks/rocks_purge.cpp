@@ -55,7 +55,7 @@ bool RocksPurge::is_any_live() const {
   std::vector<rocksdb::LiveFileMetaData> live;
   db_.GetLiveFilesMetaData(&live);
   return std::ranges::any_of(live, [&](const rocksdb::LiveFileMetaData& file) {
-    return std::ranges::find(old_tables_, file.name) != old_tables_.end();
+    return std::ranges::contains(old_tables_, file.name);
   });
 }
 

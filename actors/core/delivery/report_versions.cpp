@@ -43,7 +43,7 @@ Report as_next_version(const Exam& exam, const FileReport& stored) {
 
 /// The hospital has this text already, or was told that the exam is reported or over.
 bool is_outdated(const Exam& exam, const FileReport& stored) {
-  return std::ranges::count(exam.reports, report_of(stored), &Report::id) > 0 ||
+  return std::ranges::contains(exam.reports, report_of(stored), &Report::id) ||
          (!is_open(exam) && !std::holds_alternative<ReviseReport>(stored.report));
 }
 
@@ -116,7 +116,7 @@ bool has_unlisted_mark(const Exam& exam) {
   };
   return !exam.critical.empty() && exam.critical_marks.empty() &&
          std::ranges::none_of(exam.timeline, is_from_other_text) &&
-         std::ranges::count(exam.reports, exam.critical, &Report::critical) == 0;
+         !std::ranges::contains(exam.reports, exam.critical, &Report::critical);
 }
 
 }  // namespace
@@ -188,8 +188,7 @@ std::vector<std::string> preliminary_findings(const Exam& exam, const Report& re
   const auto is_withdrawal = [](const Report* r) { return r->kind == ReportKind::withdrawal; };
   if (std::ranges::any_of(before(exam, report), is_withdrawal)) return out;
   const auto add = [&](std::string finding) {
-    if (!finding.empty() && std::ranges::count(out, finding) == 0)
-      out.push_back(std::move(finding));
+    if (!finding.empty() && !std::ranges::contains(out, finding)) out.push_back(std::move(finding));
   };
   for (const Report& r : exam.reports) {
     if (r.kind == ReportKind::preliminary && !is_replaced_preliminary(r) &&

@@ -151,8 +151,7 @@ void Measures::requested(const Exam& exam) {
 
 /// The order came as an exam of its own, which the call's exam has taken in.
 void Measures::joined(const Exam& exam, std::span<const Event> entry) {
-  const bool two_in_one =
-      std::ranges::find(entry, EventKind::exam_cancelled, &Event::kind) != entry.end();
+  const bool two_in_one = std::ranges::contains(entry, EventKind::exam_cancelled, &Event::kind);
   std::uint64_t& requests = figures_.establishments[exam.request.establishment].requests;
   if (two_in_one && requests > 0) --requests;
 }

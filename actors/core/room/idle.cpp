@@ -18,7 +18,7 @@ bool is_activity(EventKind event) {
       regulation_overdue,  info_overdue,   images_missing, images_stalled, exam_relaxed,
       exam_without_reader, report_overdue, exam_held,      delivery_owed,  delivery_failed,
       prior_found,         task_opened,    task_closed,    task_overdue};
-  return std::ranges::count(automatic, event) == 0;
+  return !std::ranges::contains(automatic, event);
 }
 
 /// False for the tasks that open only because time has passed, or a centre is lost.

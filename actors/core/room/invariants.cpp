@@ -51,7 +51,7 @@ void check_studies(Check& check, const Exam& e) {
   for (const Study& study : imaging.studies) {
     const bool is_theirs = study.second.empty() && keeps_patient_of(state, e, study);
     check.expect(study.linked_by || is_theirs, "I23 only a regulator links a study in doubt", e);
-    check.expect(std::ranges::count(imaging.rejected, study.uid) == 0,
+    check.expect(!std::ranges::contains(imaging.rejected, study.uid),
                  "I23 a rejected study is not linked", e);
     const bool is_early =
         imaging.is_complete && stage_of(e) < ExamState::ready && study.state == StudyState::growing;
@@ -87,7 +87,7 @@ void check_local_facts(Check& check, const Exam& e) {
                "T40 the shared room sends final reports", e);
   if (!has(e.flags, ExamFlag::moved)) return;
   const bool is_pending =
-      std::ranges::count(e.deliveries, DeliveryState::pending, &Delivery::state) > 0;
+      std::ranges::contains(e.deliveries, DeliveryState::pending, &Delivery::state);
   check.expect((e.state == ExamState::held || !is_open(e)) && !is_pending,
                "T39 a moved exam is neither offered nor delivered", e);
 }

@@ -18,7 +18,7 @@ bool any_privilege(const ReaderView& reader, const Is& is_right) {
 
 template <class Id>
 bool has(const std::vector<Id>& ids, Id id) {
-  return std::find(ids.begin(), ids.end(), id) != ids.end();
+  return std::ranges::contains(ids, id);
 }
 
 /// "Subsidiarity from near to far" (G4 charter): territory, then region, then anywhere. A GHT
@@ -112,8 +112,7 @@ Filter filter_for(const Directory& directory, const Queue& queue, const Exam& ex
   if (!may_read) return Filter::privileges;
   if (reader.only_vital && exam.urgency != Urgency::p0) return Filter::not_free;
   const auto& excluded = exam.excluded;
-  const bool is_excluded =
-      std::find(excluded.begin(), excluded.end(), reader.person) != excluded.end();
+  const bool is_excluded = std::ranges::contains(excluded, reader.person);
   if (is_excluded) return Filter::excluded;
   const bool has_given_it_away =
       exam.purpose == Purpose::region && reader.submitted && exam.parent == reader.submitted;

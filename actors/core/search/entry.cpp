@@ -33,7 +33,7 @@ Patient indexed_patient(const hl7::Sealed& sealed) {
       who.birth_name, who.usual_name, who.given, who.birth_date.substr(0, 8), who.sex, {}};
   if (!who.ipp.empty()) patient.numbers.push_back(who.ipp);
   for (hl7::PatientNumber& other : hl7::patient_numbers(sealed)) {
-    if (std::ranges::find(patient.numbers, other.number) != patient.numbers.end()) continue;
+    if (std::ranges::contains(patient.numbers, other.number)) continue;
     patient.numbers.push_back(std::move(other.number));
   }
   const std::string account(hl7::piece(hl7::piece(sealed.pid, '|', 19), '^', 1));  // PID-18
@@ -75,7 +75,7 @@ void add_people(std::vector<Term>& terms, const Exam& exam) {
   for (const TimelineItem& item : exam.timeline) {
     if (!item.by) continue;
     if (is_work_on_exam(static_cast<EventKind>(item.event))) terms.push_back(worker_term(item.by));
-    if (std::ranges::count(people, item.by) == 0) people.push_back(item.by);
+    if (!std::ranges::contains(people, item.by)) people.push_back(item.by);
   }
   for (const PersonId person : people) {
     if (room::is_own_exam(exam, person)) terms.push_back(own_term(person));

@@ -52,7 +52,7 @@ Result<PersonId> reader_named(const Directory& directory, const std::string& typ
   std::vector<PersonId> exact, partial;
   for (const Person& person : directory.people) {
     const std::vector<std::string> own = words_of(person.name);
-    const auto has = [&](const std::string& word) { return std::ranges::count(own, word) > 0; };
+    const auto has = [&](const std::string& word) { return std::ranges::contains(own, word); };
     if (own == wanted) exact.push_back(person.id);
     if (person.roles.contains(Role::reader) && std::ranges::all_of(wanted, has)) {
       partial.push_back(person.id);

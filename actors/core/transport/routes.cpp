@@ -79,7 +79,7 @@ bool Routes::is_reached(BootTime now, const Peer& other) const {
 
 bool Routes::can_relay(BootTime now, const Peer& relay, SiteId to) const {
   return is_reached(now, relay) && is_recent(now, relay.reported_at) &&
-         std::ranges::find(relay.reaches, to) != relay.reaches.end();
+         std::ranges::contains(relay.reaches, to);
 }
 
 SiteId Routes::via(SiteId site) const {

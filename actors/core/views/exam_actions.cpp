@@ -186,7 +186,7 @@ void hide_clinical(Trial& t) {
   std::erase_if(t.actions, [&](const replies::CheckedAction& action) {
     constexpr ActionName clinical[] = {ask_info,         post_message, read_messages, adopt_late,
                                        ack_instructions, record_call,  defer_wait};
-    return std::ranges::count(clinical, action.name) > 0 ||
+    return std::ranges::contains(clinical, action.name) ||
            (action.name == provide_info && t.exam.state != ExamState::needs_info);
   });
   if (t.passes(message, Why::messages_full)) t.actions.push_back({post_message});

@@ -34,8 +34,8 @@ bool has_news_for(const View& v, const Exam& e, PersonId author) {
     return r.author == author && r.kind == ReportKind::late && !r.settled;
   });
   const bool is_author =
-      std::ranges::count(e.reports, author, &Report::author) > 0 || room::is_author(e, author);
-  const bool is_marker = std::ranges::count(e.critical_marks, author, &CriticalMark::author) > 0;
+      std::ranges::contains(e.reports, author, &Report::author) || room::is_author(e, author);
+  const bool is_marker = std::ranges::contains(e.critical_marks, author, &CriticalMark::author);
   const bool has_left_it = is_author && (e.submission.since || e.reader != author);
   if ((is_marker || has_left_it) && has(e.flags, ExamFlag::critical)) return true;
   if (is_author && e.answer_for == Role::reader && room::has_task(e, TaskKind::unread_answer))
@@ -64,8 +64,8 @@ bool has_news_for(const View& v, const Exam& e, PersonId author) {
 /// The reader lost the exam without choosing to, and it is still open.
 bool was_left_by(PersonId reader, const Exam& e) {
   if (!reader || e.last_reader != reader || !is_open(e)) return false;
-  if (e.reader == reader) return false;                          // still held
-  if (std::ranges::count(e.excluded, reader) > 0) return false;  // by the reader or the duty head
+  if (e.reader == reader) return false;                         // still held
+  if (std::ranges::contains(e.excluded, reader)) return false;  // by the reader or the duty head
   if (e.state == ExamState::held || e.reserved_for == reader) return false;  // sent back
   return std::ranges::none_of(e.reports, [&](const Report& r) {
     return r.author == reader && r.kind != ReportKind::preliminary;
@@ -73,7 +73,7 @@ bool was_left_by(PersonId reader, const Exam& e) {
 }
 
 bool is_reader_of(const Exam& e, PersonId person) {
-  return e.reader == person || std::ranges::count(e.reports, person, &Report::author) > 0;
+  return e.reader == person || std::ranges::contains(e.reports, person, &Report::author);
 }
 
 bool has_message_for(const Viewer& viewer, const Exam& e) {

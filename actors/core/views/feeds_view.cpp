@@ -56,7 +56,7 @@ replies::FeedRow feed_row(const View& v, const Establishment& hospital, const st
   std::vector<replies::FeedCentre> centres;
   bool has_centre = false;
   for (const SiteId site : hospital.doors) {
-    const bool in_service = std::ranges::find(v.silent, site) == v.silent.end();
+    const bool in_service = !std::ranges::contains(v.silent, site);
     has_centre = has_centre || in_service;
     centres.push_back({v.site(site), in_service});
   }

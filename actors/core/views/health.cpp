@@ -49,7 +49,7 @@ void add_program_findings(const View& v, SiteId self, HealthFindings& rows) {
     if (!owner || key->revoked || is_removed_centre(v, owner->site)) continue;
     const bool runs = running.contains(key->id);
     // The programs of a cut-off centre lose their sessions although they run.
-    const bool is_unknown = owner->site != self && std::ranges::count(v.silent, owner->site) > 0;
+    const bool is_unknown = owner->site != self && std::ranges::contains(v.silent, owner->site);
     const std::string centre = v.site(owner->site);
     for (const auto& row : findings_in(*memo, centre, centre.empty() ? owner->name : centre)) {
       const auto state = std::ranges::find(pacs_states, row.kind) - pacs_states.begin();

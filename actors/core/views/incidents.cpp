@@ -18,9 +18,7 @@
 namespace vigie::views {
 namespace {
 
-bool is_in_service(const View& v, SiteId site) {
-  return std::ranges::find(v.silent, site) == v.silent.end();
-}
+bool is_in_service(const View& v, SiteId site) { return !std::ranges::contains(v.silent, site); }
 
 /// The hospital's number in the directory. Support may not see a request's own callback number.
 std::string phone_of(const View& v, const Exam& exam) {

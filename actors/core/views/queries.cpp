@@ -25,13 +25,13 @@ replies::KeptReports unforwarded_reports_of(const View& v, PersonId author, cons
     row.report = report_of(report);
     const bool is_preliminary = std::holds_alternative<Preliminary>(report.report);
     row.kind = is_preliminary ? replies::KeptKind::preliminary : replies::KeptKind::signed_;
-    row.withheld = std::ranges::count(admitted, report) == 0;
+    row.withheld = !std::ranges::contains(admitted, report);
     row.written_at = v.utc(report.written);
     const Exam* exam = v.state.exams().find(exam_of(report));
     if (!exam) continue;
     row.revises = std::holds_alternative<ReviseReport>(report.report) && exam->signed_at;
     row.follows_preliminary =
-        std::ranges::count(exam->reports, ReportKind::preliminary, &Report::kind) > 0;
+        std::ranges::contains(exam->reports, ReportKind::preliminary, &Report::kind);
     row.urgency = exam->urgency;
     row.establishment = v.establishment(exam->request.establishment);
     if (room::disclosure_of(viewer, *exam, v.state) == Disclosure::clinical) {

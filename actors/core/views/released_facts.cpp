@@ -15,7 +15,7 @@ using replies::Fact;
 struct FactList {
   std::vector<Fact> facts;
   void add(Fact fact, bool holds) {
-    if (holds && std::ranges::count(facts, fact) == 0) facts.push_back(fact);
+    if (holds && !std::ranges::contains(facts, fact)) facts.push_back(fact);
   }
 };
 
@@ -91,7 +91,7 @@ void add_clinical_facts(FactList& list, const room::State& state, const Exam& ex
   list.add(Fact::messages_full, exam.messages.size() >= limits::messages_count);
   const auto is_new = [&](const ExamMessage& message) {
     return message.to == Role::reader &&
-           std::ranges::count(message.read, viewer, &ReadMark::by) == 0;
+           !std::ranges::contains(message.read, viewer, &ReadMark::by);
   };
   list.add(Fact::saw_messages,
            has_unread_message(exam, Role::reader) && std::ranges::none_of(exam.messages, is_new));

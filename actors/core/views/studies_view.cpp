@@ -114,7 +114,7 @@ std::vector<std::string> numbers_to_search(const Exam& exam) {
   const identity::Patient patient = identity::patient_of({}, exam.request.sealed);
   std::vector<std::string> numbers{patient.who.ipp};
   for (const auto& one : patient.former_numbers) {
-    if (numbers.size() < numbers_max && !std::ranges::count(numbers, one.number))
+    if (numbers.size() < numbers_max && !std::ranges::contains(numbers, one.number))
       numbers.push_back(one.number);
   }
   std::erase(numbers, "");

@@ -58,7 +58,7 @@ struct Awaited {
 FedTime latest_event(const Exam& exam, std::initializer_list<EventKind> kinds,
                      FedTime earliest = {}) {
   for (const TimelineItem& item : exam.timeline) {
-    if (std::ranges::count(kinds, static_cast<EventKind>(item.event)) > 0)
+    if (std::ranges::contains(kinds, static_cast<EventKind>(item.event)))
       earliest = std::max(earliest, item.at);
   }
   return earliest;
@@ -342,7 +342,7 @@ replies::WaitStage Wait::stage(FedTime now) const {
 }
 
 bool is_wait_name(std::string_view name) {
-  return std::ranges::count(wait_definitions, name, &WaitDefinition::name) > 0;
+  return std::ranges::contains(wait_definitions, name, &WaitDefinition::name);
 }
 
 std::vector<Wait> waits_of(const Exam& exam, const Rules& rules) {

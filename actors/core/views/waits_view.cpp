@@ -86,7 +86,7 @@ std::vector<CallItem> instructions_to_say(const View& v, const Exam& exam) {
   for (const Instruction& one : exam.to_hospital) {
     if (one.is_pending()) items.push_back(call_item(exam, one));
   }
-  const bool has_protocol = std::ranges::count(items, CallSubject::protocol, &CallItem::kind) > 0;
+  const bool has_protocol = std::ranges::contains(items, CallSubject::protocol, &CallItem::kind);
   if (items.empty() || (!has_protocol && room::is_protocol_missing(exam)))
     items.insert(items.begin(), {CallSubject::protocol, Role::technologist,
                                  room::protocol_text(v.directory, exam)});
@@ -153,7 +153,7 @@ void add_call(const View& v, const Exam& exam, Extent extent, replies::TaskRow& 
   } else {
     return;
   }
-  const bool is_for_scanner = std::ranges::count(task.say, Role::technologist, &CallItem::to) > 0;
+  const bool is_for_scanner = std::ranges::contains(task.say, Role::technologist, &CallItem::to);
   task.phone = number_to_call(v, exam, is_for_scanner ? Role::technologist : Role::requester);
 }
 

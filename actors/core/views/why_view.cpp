@@ -70,7 +70,7 @@ KeptFrom kept_from(const View& v, const Decision& d) {
   std::vector<std::string>& names = found[Filter::not_free];
   if (names.size() >= count) return found;
   for (std::string& name : busy_then(v, d)) {
-    const bool is_named = std::ranges::find(names, name) != names.end();
+    const bool is_named = std::ranges::contains(names, name);
     if (!is_named && names.size() < count) names.push_back(std::move(name));
   }
   if (names.empty()) found.erase(Filter::not_free);

@@ -83,7 +83,7 @@ room::ClosedExams read_closed_records(QuerySources& sources, const FindClosedExa
         search::Selection{.clauses = {others}, .hospital = wanted.hospital}}) {
     if (selection.clauses.front().terms.empty()) continue;
     const auto scanned = sources.index.scan(selection, [&](const search::Row& row) {
-      if (!is_ended_unread(row.state) && !std::ranges::count(exams, row.exam))
+      if (!is_ended_unread(row.state) && !std::ranges::contains(exams, row.exam))
         exams.push_back(row.exam);
       return exams.size() < closed_exams_max;
     });

@@ -48,7 +48,7 @@ Batch joined_memo(const room::State& shared, const Memo& local) {
   std::vector<std::string> payloads = known ? known->payloads : std::vector<std::string>();
   bool has_dropped = false;
   for (const std::string& payload : local.payloads) {
-    if (std::ranges::count(payloads, payload) == 0) payloads.push_back(payload);
+    if (!std::ranges::contains(payloads, payload)) payloads.push_back(payload);
     if (payloads.size() <= limits::memo_payloads_count) continue;
     payloads.erase(payloads.begin());
     has_dropped = true;

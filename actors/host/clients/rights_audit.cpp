@@ -60,7 +60,7 @@ struct RightsDifference {
     compare_place("centre=", with.site(person.site), other.site);
     compare_place("area=", with.area(person.area), other.area);
     for (const Qualification& one : person.qualifications) {
-      if (std::ranges::count(other.qualifications, one) > 0) continue;
+      if (std::ranges::contains(other.qualifications, one)) continue;
       record(person, fmt::format("qualification={}{}", name_of(one.role),
                                  validity_text(one.from, one.until)));
     }

@@ -219,9 +219,7 @@ bool Leadership::is_lost(Now now, SiteId site, const PeerView& peer, bool was_lo
 void Leadership::watch_sites(Now now) {
   if (room_.directory().version == 0) return;
   const auto& lost = room_.state().scalars().unreachable;
-  const auto was_lost = [&](SiteId s) {
-    return std::find(lost.begin(), lost.end(), s) != lost.end();
-  };
+  const auto was_lost = [&](SiteId s) { return std::ranges::contains(lost, s); };
   for (const auto& [site, peer] : peers_.all()) {
     const bool is_out = is_lost(now, site, peer, was_lost(site));
     if (is_out == was_lost(site)) continue;

@@ -101,7 +101,7 @@ class PatientListing {
     const std::string& number = request_.number;
     const replies::PatientIdentity who = listed_identity(payload);
     const bool has_ins = payload.contains("\npid=PID|||" + number + '^');
-    if (!number.empty() && !has_ins && std::ranges::count(who.numbers, number) == 0) return;
+    if (!number.empty() && !has_ins && !std::ranges::contains(who.numbers, number)) return;
     append_memo(memo, payload, who);
   }
 
@@ -112,8 +112,8 @@ class PatientListing {
     for (const Memo* memo : view_.state.memos_of(request_.hospital, MemoKind::patient)) {
       for (const std::string& payload : memo->payloads) {
         if (!room::patient_number_in(payload).empty() || has_former_numbers(payload)) continue;
-        const bool is_listed = std::ranges::count(reply_.memos, to_hex(memo->key.subject),
-                                                  &replies::PatientMemo::subject) > 0;
+        const bool is_listed = std::ranges::contains(reply_.memos, to_hex(memo->key.subject),
+                                                     &replies::PatientMemo::subject);
         if (is_listed || reply_.memos.size() == listed_memos_max) continue;
         const identity::Patient named = identity::patient_of({}, payload);
         // A similar name may be a twin's, whose data is neither exported nor erased.

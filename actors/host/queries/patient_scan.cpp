@@ -82,12 +82,12 @@ bool PatientRequest::matches(const Exam& exam) const {
   if (!exams.empty() && std::ranges::none_of(exams, is_it)) return false;
   if (number.empty()) return true;
   const auto numbers = search::entry_of(search::summary_of(exam), {}).patient.numbers;
-  return std::ranges::find(numbers, number) != numbers.end();
+  return std::ranges::contains(numbers, number);
 }
 
 bool PatientRequest::matches_erased(ExamId exam, EstablishmentId its_hospital) const {
   return its_hospital == hospital && number.empty() &&
-         (exams.empty() || std::ranges::find(exams, exam) != exams.end());
+         (exams.empty() || std::ranges::contains(exams, exam));
 }
 
 Result<PatientRequest> parse_patient_request(std::string_view json) {

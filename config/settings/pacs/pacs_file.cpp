@@ -172,7 +172,7 @@ void read_hospital(TableReader& reader, imaging::Policy& policy, std::set<std::s
 void read_server(TableReader& reader, GatewaySettings& gateway, std::set<std::string>& hospitals) {
   PacsSettings server;
   if (reader.name(required("name"), server.name) &&
-      std::ranges::count(gateway.servers, server.name, &PacsSettings::name) > 0) {
+      std::ranges::contains(gateway.servers, server.name, &PacsSettings::name)) {
     reader.problem("name", reader.shown("name"), "each PACS once");
   }
   read_access(reader, server.access);

@@ -142,7 +142,7 @@ bool is_result_type(std::string_view type) {
   constexpr std::string_view types[] = {"ORU", "OUL", "OPU", "MDM", "SIU", "BAR", "DFT", "MFN",
                                         "PMU", "OML", "OMP", "OMB", "OMD", "OMN", "OMS", "RDE",
                                         "RDS", "RGV", "RAS", "VXU", "PPR", "BPS", "BTS", "SSU"};
-  return std::ranges::count(types, type) > 0;
+  return std::ranges::contains(types, type);
 }
 
 bool is_move_event(std::string_view trigger) {

@@ -189,7 +189,7 @@ std::optional<Hazard> contrary_side_in(const Sealed& payload) {
   const Side ordered = payload.version.side;
   if (ordered != Side::left && ordered != Side::right) return std::nullopt;
   const bool is_corrected =
-      std::ranges::count(payload.context, Concern::side, changed_attribute) > 0;
+      std::ranges::contains(payload.context, Concern::side, changed_attribute);
   std::optional<clinical::Procedure> procedure;
   for (std::size_t i = 0; i < payload.context.size(); ++i) {
     const ContextItem& item = payload.context[i];

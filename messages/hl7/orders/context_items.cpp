@@ -36,11 +36,11 @@ int history_rank(const ContextItem& item) {
 }  // namespace
 
 bool has_code_in(const ContextItem& item, std::initializer_list<std::string_view> codes) {
-  return std::find(codes.begin(), codes.end(), item.code) != codes.end();
+  return std::ranges::contains(codes, item.code);
 }
 
 bool holds_item(const ContextItems& items, const ContextItem& item) {
-  return std::find(items.begin(), items.end(), item) != items.end();
+  return std::ranges::contains(items, item);
 }
 
 bool is_history(const ContextItem& item) {
@@ -192,7 +192,7 @@ ContextItem outdated_item(std::string_view label, std::string_view value) {
 
 void add_unapplied(Sealed& sealed, const Unapplied& unapplied) {
   auto& all = sealed.unapplied;
-  if (std::ranges::count(all, unapplied) == 0) all.push_back(unapplied);
+  if (!std::ranges::contains(all, unapplied)) all.push_back(unapplied);
   if (all.size() > unapplied_max) all.erase(all.begin());
 }
 

@@ -15,7 +15,7 @@ void add_fact_line(std::string& lines, std::string_view line) {
   std::string added = shortened(line, fact_line_bytes_max);
   std::ranges::replace(added, '\n', ' ');
   const auto known = split(lines, '\n', fact_lines_max);
-  if (added.empty() || known.size() == fact_lines_max || std::ranges::count(known, added) > 0)
+  if (added.empty() || known.size() == fact_lines_max || std::ranges::contains(known, added))
     return;
   lines += (lines.empty() ? "" : "\n") + added;
 }

@@ -137,12 +137,12 @@ std::vector<std::string> new_texts(const Sealed& before, const Sealed& after, La
           language));
   }
   for (const Attachment& one : after.attachments) {
-    if (std::ranges::count(before.attachments, one.sha256, &Attachment::sha256) == 0 &&
+    if (!std::ranges::contains(before.attachments, one.sha256, &Attachment::sha256) &&
         !clinical::names_routine_document(one.label))
       lines.push_back(sentence_of(document_item(one), language));
   }
   const auto is_new_cut = [&](const Unapplied& one) {
-    return is_cut_text(one) && std::ranges::count(before.unapplied, one) == 0;
+    return is_cut_text(one) && !std::ranges::contains(before.unapplied, one);
   };
   if (std::ranges::any_of(after.unapplied, is_new_cut))
     lines.push_back(sentence_of(remark_item(Remark::cut), language));

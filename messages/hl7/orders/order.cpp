@@ -59,7 +59,7 @@ std::vector<PatientNumber> patient_numbers(const Sealed& sealed) {
 }
 
 bool is_on_hold(const Sealed& sealed) {
-  return std::ranges::count(sealed.context, Remark::held, &ContextItem::remark) > 0;
+  return std::ranges::contains(sealed.context, Remark::held, &ContextItem::remark);
 }
 
 Asked asked_in(std::string_view procedure, const Sealed& sealed) {

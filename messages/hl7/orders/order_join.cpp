@@ -19,7 +19,7 @@ namespace {
 void add_missing(std::vector<std::string>& into, const std::vector<std::string>& from,
                  std::size_t count_max) {
   for (const std::string& one : from) {
-    if (into.size() < count_max && std::find(into.begin(), into.end(), one) == into.end()) {
+    if (into.size() < count_max && !std::ranges::contains(into, one)) {
       into.push_back(one);
     }
   }

@@ -114,14 +114,14 @@ void record_times(const Order& order, const Sealed& incoming, Lateness late, Pro
 void record_values(std::uint32_t sender, const Sealed& known, const Sealed& incoming,
                    Sealed& merged) {
   const std::vector<StatedValue> current = stated_values(merged), stated = stated_values(incoming);
-  const auto is_current = [&](StatedValue value) { return std::ranges::count(current, value) > 0; };
+  const auto is_current = [&](StatedValue value) { return std::ranges::contains(current, value); };
   auto& former = merged.provenance.former;
   std::erase_if(former, [&](const auto& one) { return is_current({one.topic, one.value}); });
   for (Provenance::FormerValue& one : former) {
     const auto is_stated = [&](StatedValue value) {
-      return value.topic != one.topic || std::ranges::count(stated, value) > 0;
+      return value.topic != one.topic || std::ranges::contains(stated, value);
     };
-    const bool has_topic = std::ranges::count(current, one.topic, &StatedValue::topic) > 0;
+    const bool has_topic = std::ranges::contains(current, one.topic, &StatedValue::topic);
     if (has_topic && std::ranges::all_of(current, is_stated)) one.known_to |= sender;
   }
   for (const StatedValue old : stated_values(known)) {
@@ -176,7 +176,7 @@ bool is_superseded_version(const Order& order, const Sealed& known, const TimeRe
 }
 
 bool is_merged_message(const Order& order, const Sealed& known) {
-  return order.time && std::ranges::count(known.provenance.messages, message_digest(order)) > 0;
+  return order.time && std::ranges::contains(known.provenance.messages, message_digest(order));
 }
 
 bool echoes_procedure(const Order& order, const Sealed& known, const Sealed& incoming) {

@@ -215,7 +215,7 @@ void doubt_former_facts(Sealed& moved) {
   const auto items = std::exchange(moved.context, {});
   for (std::size_t i = 0; i < items.size(); ++i) {
     const ContextItem& item = items[i];
-    if (is_safety(item.code) && std::ranges::count(hazards, i, &clinical::Hazard::item) == 0) {
+    if (is_safety(item.code) && !std::ranges::contains(hazards, i, &clinical::Hazard::item)) {
       keep_earlier(moved, std::string(label_of_code(item.code)) + " sous l'ancienne identité",
                    readable_text(item));
     } else {
@@ -250,8 +250,7 @@ Sealed merge(const Sealed& base, Sealed newer, Lateness late, const Protocol* pr
   merge_imaging_facts(out.imaging, newer.imaging, late.order);
   record_identity(base.identity, out);
   for (const Attachment& attachment : newer.attachments) {
-    if (std::find(out.attachments.begin(), out.attachments.end(), attachment) ==
-        out.attachments.end()) {
+    if (!std::ranges::contains(out.attachments, attachment)) {
       // A laboratory sends its report again with each result.
       if (attachment.content.empty() && clinical::names_routine_document(attachment.label))
         std::erase_if(out.attachments, [&](const Attachment& old) {
@@ -279,7 +278,7 @@ std::string former_numbers(std::initializer_list<const Sealed*> of, std::string_
   constexpr std::size_t bytes_max = 256, numbers_max = 64;
   const auto has = [](std::string_view list, std::string_view one) {
     const auto all = split(list, '~', numbers_max);
-    return std::find(all.begin(), all.end(), one) != all.end();
+    return std::ranges::contains(all, one);
   };
   const std::string_view now = number_field(pid);
   std::string out;

@@ -109,7 +109,7 @@ class NewerItem {
  public:
   NewerItem(const ContextItem& item, const std::vector<ContextItem>& known)
       : item_(item),
-        is_repeated_(std::find(known.begin(), known.end(), item) != known.end()),
+        is_repeated_(std::ranges::contains(known, item)),
         acts_on_label_(!is_taken_back(item) && (!accumulates(item) || !has_value(item))) {}
 
   bool may_affect(const ContextItem& old) const {

@@ -30,14 +30,14 @@ Stems stems_of(std::span<const Token> words, Stems out = {}, std::size_t count_m
     if (word.text.size() < 4 || clinical::is_listed("report filler", word.text)) continue;
     std::uint64_t stem = 0;
     for (const char c : word.text.substr(0, 5)) stem = stem << 8 | static_cast<std::uint8_t>(c);
-    if (out.size() < count_max && std::ranges::count(out, stem) == 0) out.push_back(stem);
+    if (out.size() < count_max && !std::ranges::contains(out, stem)) out.push_back(stem);
   }
   return out;
 }
 
 std::ptrdiff_t shared(const Stems& one, const Stems& other) {
   return std::ranges::count_if(
-      one, [&](std::uint64_t stem) { return std::ranges::count(other, stem) > 0; });
+      one, [&](std::uint64_t stem) { return std::ranges::contains(other, stem); });
 }
 
 Side opposite_of(Side side) {
@@ -214,7 +214,7 @@ bool restates(const Statement& now, const Statement& before) {
     return std::ranges::equal(now.words, before.words, {}, &Token::text, &Token::text);
   }
   return now.meaning == Meaning::unrecognised &&
-         std::ranges::count(now.words, "MM", &Token::text) == 0 &&
+         !std::ranges::contains(now.words, "MM", &Token::text) &&
          now.text.starts_with(before.text.substr(0, field));
 }
 

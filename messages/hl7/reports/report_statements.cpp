@@ -94,8 +94,7 @@ bool is_denied_afterwards(const Words& words) {
   const std::string& last = words.back().text;
   return std::ranges::adjacent_find(words, is_unseen) != words.end() ||
          (is_listed("report negative answer", last) &&
-          (!last.starts_with("NEGATI") ||
-           std::ranges::count(words, "RECHERCHE", &Token::text) > 0));
+          (!last.starts_with("NEGATI") || std::ranges::contains(words, "RECHERCHE", &Token::text)));
 }
 
 Meaning meaning_of(const Words& words, const Words& affirmed) {

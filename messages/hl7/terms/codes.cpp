@@ -276,7 +276,7 @@ Modality modality_of_code(std::string_view code) {
 bool is_modality_name(std::string_view text, Modality modality) {
   const std::string word = capitals(text);
   const std::vector<clinical::Token> tokens = clinical::tokens_of(word);
-  const bool is_code = std::ranges::count(modality_codes, word, &ModalityCode::code) > 0;
+  const bool is_code = std::ranges::contains(modality_codes, word, &ModalityCode::code);
   const bool is_name =
       !tokens.empty() && clinical::phrase_length("modality name", tokens) == tokens.size();
   return (is_code || is_name) && leading_modality(tokens) == modality &&

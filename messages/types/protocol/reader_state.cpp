@@ -47,7 +47,7 @@ SiteId centre_of_reader(const Directory& directory, PersonId person, std::string
     return !site || site->posts == 0 || site->membership == Membership::removed;
   });
   for (const Site* site : centres) {
-    if (std::ranges::count(site->enrolled, post, &Post::name) > 0) return site->id;
+    if (std::ranges::contains(site->enrolled, post, &Post::name)) return site->id;
   }
   return centres.empty() ? SiteId{} : centres.front()->id;
 }

@@ -114,7 +114,7 @@ void repeat_texts(const hl7::Sealed& known, hl7::Sealed& added) {
   hl7::ContextItems repeated;
   for (const hl7::ContextItem& item : known.context) {
     const bool is_added_to =
-        std::ranges::count(added.context, item.code, &hl7::ContextItem::code) > 0;
+        std::ranges::contains(added.context, item.code, &hl7::ContextItem::code);
     if (is_added_to && hl7::has_code_in(item, {"question", "history"}) &&
         !hl7::holds_item(added.context, item))
       repeated.push_back(item);

@@ -68,8 +68,8 @@ bool is_same_origin(const WebRequest& request, const settings::BoardSettings& se
 
 bool is_other_board(const WebRequest& request, const settings::BoardSettings& settings) {
   return !is_same_origin(request, settings) &&
-         std::ranges::count(settings.other_boards, request.header("origin"),
-                            &settings::OtherBoard::url) > 0;
+         std::ranges::contains(settings.other_boards, request.header("origin"),
+                               &settings::OtherBoard::url);
 }
 
 Headers cross_origin_headers(const WebRequest& request, const settings::BoardSettings& settings) {

@@ -215,7 +215,7 @@ void export_file(TableService& service, const Call& call) {
 
 /// The node decides who may download the list of people, and records it.
 void export_if_allowed(TableService& service, const Call& call) {
-  if (std::ranges::count(exported_tables(call.rest), tables::TableKind::people) == 0) {
+  if (!std::ranges::contains(exported_tables(call.rest), tables::TableKind::people)) {
     return export_file(service, call);
   }
   Query download{0, QueryKind::directory, {}, {}};

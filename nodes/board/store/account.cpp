@@ -30,7 +30,7 @@ std::string account_text(const Json& json, const char* key) {
 bool is_title(std::string_view word) {
   constexpr std::string_view titles[] = {"DR",         "DRE", "DOCTEUR", "DOCTEURE", "PR",
                                          "PROFESSEUR", "MME", "MADAME",  "MONSIEUR"};
-  return std::ranges::find(titles, word) != std::end(titles);
+  return std::ranges::contains(titles, word);
 }
 
 RecoveryCodes recovery_codes_from(const Json& json) {

@@ -91,7 +91,7 @@ UtcTime saved_login_until(std::string_view saved) {
 void Tickets::trust(std::vector<PublicKey> boards) {
   boards.push_back(own_.public_key);
   std::erase_if(shared_,
-                [&](const auto& one) { return std::ranges::count(boards, one.first) == 0; });
+                [&](const auto& one) { return !std::ranges::contains(boards, one.first); });
   for (const PublicKey& board : boards) {
     if (shared_.contains(board)) continue;
     link::SecretKey key{};

@@ -394,14 +394,14 @@ void MessageRouter::store_and_answer(const JobPtr& job, Verdict verdict) {
   if (!must_store) return job->done(std::move(verdict));
   for (const ExamId exam : choice.stored_exams) {
     std::string number = exam_number(*job->message.context.directory, exam);
-    if (std::ranges::count(taken.exams, number) == 0) taken.exams.push_back(std::move(number));
+    if (!std::ranges::contains(taken.exams, number)) taken.exams.push_back(std::move(number));
   }
   store_.add({job->message.feed->settings.name, std::move(choice.stored), choice.subjects,
               choice.seen, std::move(job->content), std::move(choice.changes)},
              [this, job, verdict = std::move(verdict)](Errc code) {
                // A cancellation may be of an exam that the shared copy did not have yet.
-               const bool cancels = std::ranges::count(job->message.orders, hl7::Action::cancel,
-                                                       &hl7::Order::action) > 0;
+               const bool cancels = std::ranges::contains(job->message.orders, hl7::Action::cancel,
+                                                          &hl7::Order::action);
                if (cancels || local_room_.phase() != LocalRoomPort::Phase::open)
                  store_.expedite(job->choice.subjects);
                job->done(code == Errc::ok ? verdict : Verdict{code});

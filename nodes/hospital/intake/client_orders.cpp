@@ -89,7 +89,7 @@ Answer failed(const ClientPorts& ports, const Request& request) {
 bool carries_order(const Step& step, const hl7::Order& order) {
   const auto* submit = std::get_if<Submit>(&step.command);
   if (!submit) return step.order == &order;
-  return std::ranges::count(submit->requests, order.request.key, &Request::key) > 0;
+  return std::ranges::contains(submit->requests, order.request.key, &Request::key);
 }
 
 class ClientRun : public std::enable_shared_from_this<ClientRun> {
@@ -177,7 +177,7 @@ class ClientRun : public std::enable_shared_from_this<ClientRun> {
     }
     plan_ = std::get<Plan>(std::move(planned));
     for (const OrderCandidates& one : pending_) {
-      if (!one.exams.empty() && std::ranges::count(plan_.unchanged, one.exams[0].id) > 0) {
+      if (!one.exams.empty() && std::ranges::contains(plan_.unchanged, one.exams[0].id)) {
         answers_[one.order] = duplicate_of(one.exams[0]);
       }
     }

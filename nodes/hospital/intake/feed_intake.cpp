@@ -93,7 +93,7 @@ class NamedHospital {
 
 /// The value is clinical data and stays out of the log.
 void log_unrecognised(const LiveFeed& feed, const std::vector<NoteFinding>& results) {
-  if (std::ranges::count(results, vigie::Verdict::unknown, &NoteFinding::verdict) == 0) return;
+  if (!std::ranges::contains(results, vigie::Verdict::unknown, &NoteFinding::verdict)) return;
   telemetry::log_warning("engine_result_unrecognised",
                          {{"feed", feed.settings.name},
                           {"advice",
@@ -131,8 +131,8 @@ Prepared unreadable(const std::vector<LiveFeed*>& candidates, std::string_view f
     out.facts.hospital = likely_hospital(frame, out.header, candidates);
   });
   for (LiveFeed* one : candidates) {
-    if (one->feed && std::ranges::count(one->feed->establishments, out.facts.hospital,
-                                        &hl7::FeedEstablishment::id) > 0) {
+    if (one->feed && std::ranges::contains(one->feed->establishments, out.facts.hospital,
+                                           &hl7::FeedEstablishment::id)) {
       out.feed = one;
       out.facts.feed = one->settings.name;
       break;

@@ -123,7 +123,7 @@ bool OrderOutcome::add(const Step& step, const Answer& answer) {
 
 void OrderOutcome::add_exams(const Answer& answer) {
   for (const ExamId id : answer.exams.empty() ? std::vector{answer.exam} : answer.exams) {
-    if (id && !std::ranges::count(exams_, id)) exams_.push_back(id);
+    if (id && !std::ranges::contains(exams_, id)) exams_.push_back(id);
   }
 }
 
@@ -140,7 +140,7 @@ Verdict OrderOutcome::verdict(const std::vector<Exam>& records, const Directory&
 }
 
 bool OrderOutcome::needs_notice(const Exam& exam) const {
-  return can_notify_ && (is_refused_by_rule(exam) || std::ranges::count(cancelled_, exam.id) > 0);
+  return can_notify_ && (is_refused_by_rule(exam) || std::ranges::contains(cancelled_, exam.id));
 }
 
 OrderRun::OrderRun(Ports ports, Context context, std::vector<hl7::Order> orders)
@@ -360,7 +360,7 @@ void OrderRun::count_acknowledgements() const {
   for (const Exam* exam : lookups_->exams()) {
     const ExamQuery query{{exam->id, {}}, {}};
     if (!exam->protocol.empty() && stage_of(*exam) < ExamState::ready &&
-        !has(exam->flags, ExamFlag::unacked_change) && std::ranges::count(queries, query) == 0)
+        !has(exam->flags, ExamFlag::unacked_change) && !std::ranges::contains(queries, query))
       queries.push_back(query);
   }
   const auto count = [add = context_.count_acknowledgement](const Found& found) {

@@ -115,7 +115,7 @@ struct ResultRun : std::enable_shared_from_this<ResultRun> {
     if (!answer.duplicate) taken.stored = hl7::Stored::replicated;
     if (!answer.exam) return;
     std::string number = exam_number(*directory, answer.exam);
-    if (std::ranges::count(taken.exams, number) == 0) taken.exams.push_back(std::move(number));
+    if (!std::ranges::contains(taken.exams, number)) taken.exams.push_back(std::move(number));
   }
 
   OrderRun::Ports ports;

@@ -18,7 +18,7 @@ constexpr std::size_t trial_lines_max = 256;
 /// "ESS" (essai), or the next that no centre has.
 std::string free_code(const Directory& directory) {
   std::string code = "ESS";
-  while (std::ranges::find(directory.sites, code, &Site::code) != directory.sites.end()) {
+  while (std::ranges::contains(directory.sites, code, &Site::code)) {
     code[2] = code[2] == 'Z' ? 'A' : static_cast<char>(code[2] + 1);
   }
   return code;

@@ -38,7 +38,7 @@ void MemoSet::put(const MemoKey& key, const std::vector<hl7::Sealed>& payloads, 
       std::span(payloads).last(std::min(payloads.size(), limits::memo_payloads_count));
   for (const hl7::Sealed& payload : kept) {
     auto bytes = hl7::seal(payload);
-    if (bytes && std::ranges::count(memo.payloads, *bytes) == 0) memo.payloads.push_back(*bytes);
+    if (bytes && !std::ranges::contains(memo.payloads, *bytes)) memo.payloads.push_back(*bytes);
   }
   current_[key] = std::move(memo);
 }

@@ -100,7 +100,7 @@ std::optional<Successor> successor_of(const MemoSet& memos, const hl7::Order& or
 
 void MergedPatients::recall(const std::vector<MemoKey>& keys, std::vector<Memo>& found) const {
   for (const MemoKey& key : keys) {
-    if (key.kind != MemoKind::merge || std::ranges::count(found, key, &Memo::key) > 0) continue;
+    if (key.kind != MemoKind::merge || std::ranges::contains(found, key, &Memo::key)) continue;
     const auto at = std::ranges::find(memos_, key, &Memo::key);
     if (at != memos_.end()) found.push_back(*at);
   }

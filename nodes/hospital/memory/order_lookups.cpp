@@ -50,12 +50,12 @@ OrderLookups::OrderLookups(const std::vector<hl7::Order>& orders, std::string fe
 }
 
 void OrderLookups::add_query(const ExamQuery& query) {
-  const bool is_new = std::ranges::count(queries_, query) == 0;
+  const bool is_new = !std::ranges::contains(queries_, query);
   if (is_new && queries_.size() < limits::batch_lookups_count) queries_.push_back(query);
 }
 
 void OrderLookups::add_key(const MemoKey& key) {
-  const bool is_new = std::ranges::count(keys_, key) == 0;
+  const bool is_new = !std::ranges::contains(keys_, key);
   if (is_new && keys_.size() < limits::batch_lookups_count) keys_.push_back(key);
 }
 
@@ -107,7 +107,7 @@ bool OrderLookups::take_memos(std::vector<Memo> found) {
                !is_numbered_apart(order, payload);
       };
       if (std::ranges::any_of(orders_, may_be_theirs) ||
-          std::ranges::count(name_keys(memo.key.hospital, patient), memo.key) == 0)
+          !std::ranges::contains(name_keys(memo.key.hospital, patient), memo.key))
         add_patient(memo.key.hospital, patient);
     }
   }
@@ -150,7 +150,7 @@ std::vector<OrderCandidates> OrderLookups::by_order() const {
     }
     if (!hl7::is_about_patient(order.action)) continue;
     for (const Exam* exam : exams()) {  // an alias or a name has led to these
-      const bool is_new = std::ranges::count(one.exams, exam->id, &Exam::id) == 0;
+      const bool is_new = !std::ranges::contains(one.exams, exam->id, &Exam::id);
       const bool is_prior = match_prior(order, *exam) != identity::Match::other;
       if (is_new && (is_prior || (!order.request.patient_key && is_found_by_ins(*exam, order))))
         one.exams.push_back(*exam);
@@ -163,7 +163,7 @@ Batch OrderLookups::guard(std::size_t queries_count) const {
   Batch batch;
   std::vector<std::vector<Exam>> results;
   for (std::size_t i = 0; i < queries_count; ++i) {
-    if (std::ranges::count(batch.lookups, queries_[i]) > 0) continue;
+    if (std::ranges::contains(batch.lookups, queries_[i])) continue;
     batch.lookups.push_back(queries_[i]);
     results.push_back(found_[i]);
   }

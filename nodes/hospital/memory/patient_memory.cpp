@@ -263,7 +263,7 @@ class MemoryStage {
   void warn_of_lost_history(const ParsedRequest& subject, Facts& added) const {
     if (!after_.memos.is_history_incomplete(subject.request.establishment)) return;
     const hl7::ContextItem warning = hl7::remark_item(hl7::Remark::history_incomplete);
-    if (std::ranges::count(subject.payload.context, warning) == 0) added.push_back(warning);
+    if (!std::ranges::contains(subject.payload.context, warning)) added.push_back(warning);
   }
 
   void complete_request(const PlannedRequest& planned) {

@@ -127,7 +127,7 @@ std::vector<std::string> identifiers_of(const hl7::Sealed& patient) {
   std::vector<std::string> all;
   if (!patient.identity.ipp.empty()) all.push_back(patient.identity.ipp);
   for (const hl7::PatientNumber& one : hl7::patient_numbers(hl7::number_field(patient.pid))) {
-    if (all.size() < numbers_max && std::ranges::count(all, one.number) == 0)
+    if (all.size() < numbers_max && !std::ranges::contains(all, one.number))
       all.push_back(one.number);
   }
   if (const std::string ins = hl7::ins_number(patient); !ins.empty()) all.push_back("INS\n" + ins);
@@ -196,7 +196,7 @@ std::vector<PatientRecords::Stored> PatientRecords::records_of(const hl7::Sealed
       const bool is_again = !visited.insert(key).second;
       if (is_again && !hl7::has_real_name(identity.identity)) continue;
       for (hl7::Sealed& record : memos_.payloads(key)) {
-        if (is_again && std::ranges::count(found, record, &Stored::record) > 0) continue;
+        if (is_again && std::ranges::contains(found, record, &Stored::record)) continue;
         if (compare_records(record, identity) == identity::Match::same)
           found.push_back({key, std::move(record)});
       }
@@ -234,8 +234,8 @@ std::string PatientRecords::other_numbers(const hl7::Sealed& patient) const {
       if (numbers == identity::Numbers::own) all.push_back(std::move(retired));
     }
     if (one.identity.ipp != patient.identity.ipp &&
-        std::ranges::count(hl7::patient_numbers(found), one.identity.ipp,
-                           &hl7::PatientNumber::number) == 0)
+        !std::ranges::contains(hl7::patient_numbers(found), one.identity.ipp,
+                               &hl7::PatientNumber::number))
       found.former = hl7::former_numbers({&found, &one}, patient.pid);
   }
   return found.former;
@@ -307,7 +307,7 @@ Facts PatientRecords::possible_hazards(const hl7::Sealed& patient) const {
             match = std::min(compare_records(other, one), identity::Match::possibly);
         }
         // One that is the same only through an alias may be missing from the patient's records.
-        if (match == identity::Match::other || std::ranges::count(own, other, &Stored::record) > 0)
+        if (match == identity::Match::other || std::ranges::contains(own, other, &Stored::record))
           continue;
         // Of the unidentified patients under one number, a merge is about the one in its stay.
         const Records merge = memos_.payloads(key_of(other.identity.ipp, MemoKind::merge));

@@ -78,7 +78,7 @@ void add_unapplied(const hl7::Sealed& before, const hl7::Sealed& after, Assessme
   }
   for (const hl7::Unapplied& one : after.unapplied) {
     if (is_cut_text(one) ||
-        std::ranges::count(before.unapplied, one.text, &hl7::Unapplied::text) > 0)
+        std::ranges::contains(before.unapplied, one.text, &hl7::Unapplied::text))
       continue;
     out.add({set_aside.impact, set_aside.concerns | Concerns::of(one.concern)});
   }
@@ -133,7 +133,7 @@ bool announces_injection(const Exam& exam, const hl7::Sealed& before, const hl7:
   return std::ranges::any_of(after.context, [&](const hl7::ContextItem& item) {
     const bool is_note =
         item.code == "note" || item.code == "instruction" || item.code == "question";
-    return is_note && std::ranges::count(before.context, item.text, &hl7::ContextItem::text) == 0 &&
+    return is_note && !std::ranges::contains(before.context, item.text, &hl7::ContextItem::text) &&
            clinical::completed({{}, item.text}).injection == Injection::yes;
   });
 }

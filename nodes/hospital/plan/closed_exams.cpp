@@ -100,7 +100,7 @@ bool names_former_patient(const hl7::Order& order, const Exam& exam, std::string
   if (exam.request.patient_key) {
     FormerPatients former;
     add_former_patients(order, federation, former);
-    return std::ranges::count(former.keys, exam.request.patient_key) > 0;
+    return std::ranges::contains(former.keys, exam.request.patient_key);
   }
   // An exam without a patient number is known only by its INS or its stay.
   if (order.changes_only_ins) return false;
@@ -135,7 +135,7 @@ bool plan_closed_exam(const OrderMatches& orders, std::size_t i, const OrderRequ
     return false;
   const std::vector<Exam> records = records_to_match(around);
   const ClosedComparison found =
-      std::ranges::count(records, exam->id, &Exam::id) > 0
+      std::ranges::contains(records, exam->id, &Exam::id)
           ? compare_with_match(order, hl7::match(order, records, around.time), changes)
           : compare_without_record(order.request);
   if (found.assessment.impact == Impact::inform) return false;

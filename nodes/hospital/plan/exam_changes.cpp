@@ -31,7 +31,7 @@ namespace {
 bool changes_attributes(const Request& known, const Request& newer) {
   const auto has_new = [](const auto& have, const auto& incoming) {
     return std::ranges::any_of(incoming,
-                               [&](const auto& one) { return std::ranges::count(have, one) == 0; });
+                               [&](const auto& one) { return !std::ranges::contains(have, one); });
   };
   const auto differs = [](auto have, auto incoming) {
     return incoming != decltype(incoming){} && have != incoming;
@@ -70,7 +70,7 @@ void ExamChanges::add(const hl7::Order& order, Command command, bool is_optional
 }
 
 void ExamChanges::leave(ExamId exam) {
-  if (std::ranges::find(plan_.unchanged, exam) == plan_.unchanged.end()) {
+  if (!std::ranges::contains(plan_.unchanged, exam)) {
     plan_.unchanged.push_back(exam);
   }
 }

@@ -16,7 +16,7 @@ namespace vigie::hospital {
 namespace {
 
 void add_exam_once(std::vector<Exam>& list, const Exam& exam) {
-  if (std::ranges::find(list, exam.id, &Exam::id) == list.end()) list.push_back(exam);
+  if (!std::ranges::contains(list, exam.id, &Exam::id)) list.push_back(exam);
 }
 
 /// Every key under which the order's exam may be stored, also if other patients have its number.

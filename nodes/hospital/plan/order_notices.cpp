@@ -17,7 +17,7 @@ namespace {
 /// The message names only some of the exam's accession numbers: the others are still wanted.
 bool names_a_part(const Request& incoming, const Request& known) {
   const auto count = std::ranges::count_if(known.accessions, [&](const std::string& accession) {
-    return std::ranges::find(incoming.accessions, accession) != incoming.accessions.end();
+    return std::ranges::contains(incoming.accessions, accession);
   });
   return count > 0 && static_cast<std::size_t>(count) < known.accessions.size();
 }

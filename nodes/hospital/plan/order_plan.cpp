@@ -242,7 +242,7 @@ Refused Planner::update_patient(std::size_t i) {
     const bool is_current = list == &candidates.exams;
     for (Exam exam : *list) {
       if (hl7::is_over(exam.state) || exam.parent) continue;
-      if (!is_current && std::ranges::count(candidates.exams, exam.id, &Exam::id) > 0) continue;
+      if (!is_current && std::ranges::contains(candidates.exams, exam.id, &Exam::id)) continue;
       if (changes_.is_repeated(exam, order)) {
         changes_.leave(exam.id);
         continue;
@@ -271,7 +271,7 @@ void Planner::share_hazards(std::size_t i) {
   if (hazards.empty() || hl7::is_about_patient(order.action)) return;
   for (const Exam* exam : other_open_exams(orders_.candidates(i), orders_.exam(i))) {
     const auto& submitted = requests_.submit().requests;
-    if (std::ranges::count(submitted, exam->request.key, &Request::key) > 0) continue;
+    if (std::ranges::contains(submitted, exam->request.key, &Request::key)) continue;
     changes_.add_hazards(order, *exam, hazards);
   }
 }

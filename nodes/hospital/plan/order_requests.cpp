@@ -53,7 +53,7 @@ std::string with_context_of(const std::string& before, const std::string& newer,
   if (!out) return newer;
   const hl7::Sealed old = hl7::unsealed(before);
   const auto lacks = [](const auto& all, const auto& one) {
-    return std::find(all.begin(), all.end(), one) == all.end();
+    return !std::ranges::contains(all, one);
   };
   for (const hl7::ContextItem& item : old.context) {
     if (hl7::is_safety(item.code) || !outlives_order(item) || !lacks(out->context, item)) continue;

@@ -79,8 +79,7 @@ Moves moves_with(const hl7::MovedStay& stay, const hl7::Sealed& payload) {
   const identity::Stay own = stay_of(payload);
   const auto compare = [](const std::vector<std::string>& incoming, std::string_view number) {
     if (incoming.empty() || number.empty()) return Moves::perhaps;
-    return std::find(incoming.begin(), incoming.end(), number) != incoming.end() ? Moves::yes
-                                                                                 : Moves::no;
+    return std::ranges::contains(incoming, number) ? Moves::yes : Moves::no;
   };
   const Moves by_account = compare(stay.accounts, own.account);
   const Moves by_visit = compare(stay.visits, own.visit);

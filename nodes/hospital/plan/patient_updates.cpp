@@ -272,8 +272,7 @@ class PatientUpdate {
     for (const hl7::ContextItem& item : record_.context) {
       if (!hl7::is_emptied(item)) incoming.context.push_back(hl7::under_name("other", name, item));
     }
-    const bool is_news = std::find(known_.context.begin(), known_.context.end(),
-                                   incoming.context.front()) == known_.context.end();
+    const bool is_news = !std::ranges::contains(known_.context, incoming.context.front());
     if (is_news && room::levels::doubts_identity_on_change(around_.level)) {
       request_.flags = request_.flags | ExamFlag::other_patient;
     }

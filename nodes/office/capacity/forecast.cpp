@@ -22,7 +22,7 @@ Staff coming_readers(const Directory& directory, UtcTime now) {
     const Person* person = directory.person(shift.person);
     if (shift.from <= now || shift.from >= now + Forecast::span || !person) continue;
     staff.shifts.push_back(shift);
-    if (std::ranges::find(staff.readers, person->id, &Person::id) == staff.readers.end()) {
+    if (!std::ranges::contains(staff.readers, person->id, &Person::id)) {
       staff.readers.push_back(*person);
     }
   }

@@ -152,7 +152,7 @@ Result<Needed> readers_needed(const Directory& directory, const Model& model, Ut
   const ByHour<double> load = offered_load(model);
   std::array<double, urgency_count> chosen{};
   std::array<bool, urgency_count> is_met{};
-  const auto are_all_met = [&] { return std::ranges::count(is_met, false) == 0; };
+  const auto are_all_met = [&] { return !std::ranges::contains(is_met, false); };
   std::optional<Trial> leaner;
   for (const double probability : wait_probabilities) {
     const ByHour<int> readers = candidate_week(load, probability);

@@ -51,7 +51,7 @@ void Schedule::count_shift(const Shift& shift, std::vector<int>& counts) const {
 void Schedule::add_shift(const Directory& directory, const Shift& shift) {
   const Person* person = directory.person(shift.person);
   if (!person) return;
-  if (std::ranges::find(staff_.readers, person->id, &Person::id) == staff_.readers.end()) {
+  if (!std::ranges::contains(staff_.readers, person->id, &Person::id)) {
     staff_.readers.push_back(*person);
   }
   staff_.shifts.push_back(shift);

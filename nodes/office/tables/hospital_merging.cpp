@@ -231,7 +231,7 @@ class HospitalMerger {
     const auto is_known = [&](const std::string& name) { return !centres_.matches(name).empty(); };
     for (const std::string& name : items_in(row, Column::centres, is_known)) {
       const SiteId id{static_cast<SiteId::rep>(centres_.find(row, Column::centres, name))};
-      if (id && std::ranges::find(centres, id) == centres.end()) centres.push_back(id);
+      if (id && !std::ranges::contains(centres, id)) centres.push_back(id);
     }
     return centres;
   }

@@ -40,7 +40,7 @@ std::vector<std::string> distinct_values(const std::string& of_study,
                                          std::string SeriesRow::* member) {
   std::vector<std::string> values{of_study};
   for (const SeriesRow& row : series) {
-    if (std::ranges::count(values, row.*member) == 0) values.push_back(row.*member);
+    if (!std::ranges::contains(values, row.*member)) values.push_back(row.*member);
   }
   if (values.size() > 1) std::erase(values, "");
   return values;

@@ -20,7 +20,7 @@ bool Search::matches(const StudyRow& row) const {
   const std::string& value = query_.kind == SearchKind::studies      ? row.uid
                              : query_.kind == SearchKind::accessions ? row.accession
                                                                      : row.patient_number;
-  return std::ranges::count(values, value) > 0;
+  return std::ranges::contains(values, value);
 }
 
 Result<bool> Search::take(Page page) {
@@ -67,7 +67,7 @@ bool ResultCap::take(const Search& search, bool lacks_row) {
   if (rows == 0 || !search.found_.is_last) return false;
   // Orthanc returns one row more than its limit.
   constexpr std::size_t usual[] = {100, 200, 250, 256, 500, 512, 1000, 1024, 2000, 5000};
-  const bool is_usual = std::ranges::count(usual, rows - rows % 2) > 0;
+  const bool is_usual = std::ranges::contains(usual, rows - rows % 2);
   const bool ignores_offset = search.pages_without_news_ > 0;
   const bool is_round = is_usual || (ignores_offset && rows % 25 == 0);
   const bool is_suspect = rows == rows_ ? !is_announced_ : is_round;

@@ -21,14 +21,14 @@ bool is_storage_class(const InstanceRow& instance, std::string_view number) {
 }
 
 bool has_type(const InstanceRow& instance, std::string_view type) {
-  return std::ranges::count(instance.image_type, type) > 0;
+  return std::ranges::contains(instance.image_type, type);
 }
 
 bool is_document(const SeriesRow& series) {
   constexpr std::string_view modalities[] = {"SR",       "KO",     "PR",     "DOC",       "SEG",
                                              "REG",      "FID",    "RWV",    "ECG",       "AU",
                                              "RTSTRUCT", "RTDOSE", "RTPLAN", "CTPROTOCOL"};
-  return std::ranges::count(modalities, series.modality) > 0;
+  return std::ranges::contains(modalities, series.modality);
 }
 
 bool is_picture(const SeriesRow& series, const InstanceRow& instance, bool counts_captures) {

@@ -147,7 +147,7 @@ Tracker::Origin Tracker::origin_of(const StudyKey& key, const Followed& study) c
   if (named == std::vector{key.first}) return Origin::own;
   const bool may_be_own = named.empty()
                               ? !has_other_issuer(policy_.hospitals[key.first], study.row, series)
-                              : std::ranges::count(named, key.first) > 0;
+                              : std::ranges::contains(named, key.first);
   return may_be_own || (record.is_linked && record.is_present()) ? Origin::unknown
                                                                  : Origin::foreign;
 }
@@ -217,7 +217,7 @@ void Tracker::discover(const StudyRow& row, bool checks_again) {
     study.is_unnamed = named.empty();
     study.demand = demand_for(key, study.row);
     const bool is_unchanged = (row.instances || study.demand.is_open || !checks_again) &&
-                              std::ranges::count(study.watch.rows(), row) > 0;
+                              std::ranges::contains(study.watch.rows(), row);
     if (!is_unchanged && !study.is_running && !study.watch.needs_count()) study.asked_at.reset();
   }
 }

@@ -49,7 +49,7 @@ std::vector<RowSpan> paginate(RowSpan rows, double header_height) {
 void draw_fills(cairo_t* cairo, RowSpan rows, double top) {
   for (std::size_t i = 0; i < rows.size(); top += rows[i++].height) {
     for (const Row::Fill& fill : rows[i].fills) {
-      const auto has_fill = [&](const Row& row) { return std::ranges::count(row.fills, fill) > 0; };
+      const auto has_fill = [&](const Row& row) { return std::ranges::contains(row.fills, fill); };
       if (i > 0 && has_fill(rows[i - 1])) continue;
       const RowSpan rest = rows.subspan(i);
       const RowSpan run(rest.begin(), std::ranges::find_if_not(rest, has_fill));

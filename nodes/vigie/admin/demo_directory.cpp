@@ -34,7 +34,7 @@ std::string free_code(const Directory& directory, const std::string& name) {
     const auto byte = static_cast<unsigned char>(c);
     c = std::isalpha(byte) ? static_cast<char>(std::toupper(byte)) : 'X';
   }
-  while (std::ranges::count(directory.sites, code, &Site::code) > 0) {
+  while (std::ranges::contains(directory.sites, code, &Site::code)) {
     code[2] = code[2] == 'Z' ? 'A' : static_cast<char>(code[2] + 1);
   }
   return code;
@@ -97,7 +97,7 @@ class DirectoryAdapter {
     for (ProviderGroup& group : d_.groups) {
       std::vector<SiteId> sites;
       for (std::size_t i = 0; i < models_.size(); ++i) {
-        if (std::ranges::count(group.sites, models_[i]) > 0) sites.push_back(d_.sites[i].id);
+        if (std::ranges::contains(group.sites, models_[i])) sites.push_back(d_.sites[i].id);
       }
       if (sites.empty()) sites.push_back(d_.sites.front().id);
       group.sites = std::move(sites);

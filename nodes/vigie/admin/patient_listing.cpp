@@ -146,7 +146,7 @@ bool are_several_people(const std::vector<replies::PatientExam>& exams,
   std::vector<hl7::Identity> seen;
   const auto is_another = [&](const auto& row) {
     const hl7::Identity who = identity_in_row(row.patient);
-    if (std::ranges::find(seen, who) == seen.end()) seen.push_back(who);
+    if (!std::ranges::contains(seen, who)) seen.push_back(who);
     return std::ranges::any_of(seen, [&](const auto& one) {
       return compare_names(one, who) == identity::Names::conflicting;
     });

@@ -316,7 +316,7 @@ class Acquiring final : public Robot {
     using enum EventKind;
     constexpr EventKind instructing[] = {protocol_revised, exam_resumed, images_wanted,
                                          message_posted, exam_cancelled};
-    if (asks_for_call(event) || std::ranges::count(instructing, event.kind) > 0)
+    if (asks_for_call(event) || std::ranges::contains(instructing, event.kind))
       confirm_instructions(event.exam);
     if (brings_to_acquisition(event)) {
       schedule(event.exam, event.card->establishment);

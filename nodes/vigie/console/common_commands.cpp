@@ -72,7 +72,7 @@ void Console::execute_line(const TypedLine& line) {
   if (line.word.empty() || dispatch(common_commands(), line) || dispatch(local_commands(), line))
     return;
   const bool takes_no_arguments =
-      std::ranges::count(listed(commands()), line.word, &TableRow::usage) > 0;
+      std::ranges::contains(listed(commands()), line.word, &TableRow::usage);
   if (is_interactive() && takes_no_arguments && !line.rest.empty()) {
     return emit_usage(line.word + " : cette commande se tape seule, rien n'est fait");
   }
@@ -385,7 +385,7 @@ void Console::warn_of_key_expiry() {
       const std::string text = presentation::own_expiry_warning(row, utc_now(), Language::french) +
                                " Échéance : " + moment_text(row.until);
       right_warnings_.push_back(text);
-      if (std::ranges::count(printed, text) > 0) continue;
+      if (std::ranges::contains(printed, text)) continue;
       emit("right_expiring", {{"kind", name_of(row.kind)}, {"until_ms", row.until.value}}, text);
     }
   });

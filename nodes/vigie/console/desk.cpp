@@ -313,7 +313,7 @@ void Console::refused(const Command& command, const Answer& answer) {
                                    Why::report_withdrawn,       Why::reviewed_text_changed,
                                    Why::cannot_countersign,     Why::side_unconfirmed,
                                    Why::withdrawal_needs_senior};
-  if (typing_ && std::ranges::count(not_to_resume, answer.reason.why) > 0 && !is_interactive())
+  if (typing_ && std::ranges::contains(not_to_resume, answer.reason.why) && !is_interactive())
     typing_->entry().taken(number, text_in(command));
   Worker::refused(command, answer);
 }

@@ -49,7 +49,7 @@ class Organiser : public Console {
                         1_s * globals_.patience_s);
     const auto& orders = plan_.orders;
     const auto is_query = [this](const std::string& line) {
-      return std::ranges::count(queries(), line, &TableRow::usage) > 0;
+      return std::ranges::contains(queries(), line, &TableRow::usage);
     };
     const bool only_looks =
         !plan_.hands_over && !orders.empty() && std::ranges::all_of(orders, is_query);

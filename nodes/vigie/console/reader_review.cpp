@@ -123,8 +123,8 @@ void review_countersignature(const replies::CountersignDraft& draft, const std::
 
 /// The preliminary report of a split exam also has the colleagues' regions, so it is not used.
 Draft returned_text(const replies::ExamDetail& exam, PersonId reader) {
-  if (std::ranges::count(exam.timeline, EventKind::report_returned, &replies::TimelineRow::event) ==
-      0)
+  if (!std::ranges::contains(exam.timeline, EventKind::report_returned,
+                             &replies::TimelineRow::event))
     return {};
   for (const replies::RegionRow& one : exam.regions) {
     if (one.region == Region::unknown && one.author_id == reader)

@@ -59,7 +59,7 @@ void RegulatorConsole::dismiss_refused(const std::string& hospital) {
   const EstablishmentId id = known ? known->id : EstablishmentId{};
   // A piped line may come before the list.
   query<replies::Incidents>("", [this, id, hospital](const auto& reply) {
-    if (std::ranges::count(reply.refused, hospital, &replies::RefusedMessage::establishment) == 0) {
+    if (!std::ranges::contains(reply.refused, hospital, &replies::RefusedMessage::establishment)) {
       return emit_usage("rejets-vus : aucun message refusé sous ce nom d'hôpital (rejets)");
     }
     send_and_report(*session_, ClearRefusedOrders{id, 0, refused_as_of_});

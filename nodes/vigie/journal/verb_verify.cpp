@@ -122,7 +122,7 @@ class Verification {
     });
     if (!scanned) return item.wrong.push_back(scanned.error().what);
     item.checked = end_.count;
-    if (std::ranges::find(replayed.ends, end_) != replayed.ends.end()) return;
+    if (std::ranges::contains(replayed.ends, end_)) return;
     item.wrong.push_back(fmt::format(
         "archive: {} exams do not match those closed according to snapshot and log ({} to {})",
         end_.count, replayed.ends.front().count, replayed.ends.back().count));

@@ -62,7 +62,7 @@ std::string write_fault(const std::filesystem::path& folder,
 std::string node_key_fault(const std::string& site, const PublicKey& own,
                            const std::vector<CentreKeys>& centres) {
   for (const auto& [name, keys] : centres) {
-    if (name != site || keys.empty() || std::ranges::find(keys, own) != keys.end()) continue;
+    if (name != site || keys.empty() || std::ranges::contains(keys, own)) continue;
     return "this key of " + site +
            " is revoked or was never confirmed, so the other centres refuse it. Install the key "
            "file whose public key is " +

@@ -76,7 +76,7 @@ void prefill(Checklist& typed, const std::vector<replies::CheckAdvice>& checks,
   for (const replies::CheckAdvice& check : checks) {
     const auto [item, answer] = check_positions(check);
     CheckAnswer& given = typed.*check_items[item].second;
-    if (given == CheckAnswer::unasked && std::ranges::count(check.protocols, protocol) > 0)
+    if (given == CheckAnswer::unasked && std::ranges::contains(check.protocols, protocol))
       given = static_cast<CheckAnswer>(answer);
   }
 }

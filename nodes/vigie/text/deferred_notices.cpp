@@ -167,7 +167,7 @@ void DeferredNotices::print_tasks(const replies::ExamList& reply, const replies:
   int count = 0;
   for (const auto& row : reply.exams) {
     const std::string& exam = row.exam;
-    const bool is_coauthor = std::ranges::count(mine.exams, exam, &replies::ExamRow::exam) > 0;
+    const bool is_coauthor = std::ranges::contains(mine.exams, exam, &replies::ExamRow::exam);
     for (const auto& task : row.tasks) {
       if (row.reader != callbacks_.name && !(is_coauthor && is_coauthors_task(task))) continue;
       const std::string what = fmt::format("{} {} {}", exam, name_of(task.task), task.due_at.value);

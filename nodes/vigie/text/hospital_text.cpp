@@ -125,8 +125,8 @@ std::string hospital_text(const Event& event, const replies::ExamDetail& exam) {
       return fmt::format("{0} (voir {1}, puis accuser {1})", text, exam.exam);
     case EventKind::child_read:
       // From level 12 on, opening the exam itself shows the opinion and records that.
-      if (std::ranges::count(exam.to_hospital, replies::CallSubject::second_opinion,
-                             &replies::InstructionRow::kind) > 0)
+      if (std::ranges::contains(exam.to_hospital, replies::CallSubject::second_opinion,
+                                &replies::InstructionRow::kind))
         return text + where_to_read(exam);
       if (exam.children.empty()) return text;
       return fmt::format("{} (voir {})", text, support::join(exam.children, ", "));

@@ -92,7 +92,7 @@ std::string forwarded_text(const replies::KeptReport& row, const replies::ExamDe
 }
 
 bool has_report(const replies::ExamDetail& exam, ReportId report) {
-  return std::ranges::count(exam.reports, report, &replies::ReportRow::report) > 0;
+  return std::ranges::contains(exam.reports, report, &replies::ReportRow::report);
 }
 
 bool has_text(const replies::ExamDetail& exam, const std::string& author, const Draft& draft) {

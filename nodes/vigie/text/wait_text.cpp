@@ -26,7 +26,7 @@ bool is_accepted_now(const replies::ExamRow& exam, replies::ActionName action, R
   // The node checks this one only for an exam's details.
   if (action == replies::ActionName::direct) return presentation::permits(action, role, exam.state);
   return exam.checked && presentation::permits(action, role) &&
-         std::ranges::count(exam.checked->actions, action, &replies::CheckedAction::name) > 0;
+         std::ranges::contains(exam.checked->actions, action, &replies::CheckedAction::name);
 }
 
 /// "confier N LECTEUR MOTIF"; empty if the role's console has no command for this row.

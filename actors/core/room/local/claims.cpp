@@ -126,7 +126,7 @@ void settle_claim(Context& ctx, Exam& exam) {
   // From level 10 on join_exam() ends it later, so that no reader is given a half-joined exam.
   if (!levels::joins_unlinked_studies(ctx.level())) end_claim(ctx, exam);
   const auto& notes = exam.notes;
-  const bool has_expired = std::ranges::count(notes, expiry_note, &Note::text) > 0;
+  const bool has_expired = std::ranges::contains(notes, expiry_note, &Note::text);
   const bool may_have_conflict =
       notes.size() == limits::notes_count ||
       std::ranges::count(notes, static_cast<std::uint8_t>(EventKind::exam_imported), &Note::event);

@@ -26,7 +26,7 @@ void adapt_to_centre(Directory& directory, SiteId centre, UtcTime now, Level lev
     for (const Site& site : directory.sites) {
       // A visiting reader keeps their own centre (T50).
       if (site.id != centre && !levels::keeps_reader_mode(level)) continue;
-      if (std::ranges::count(group.sites, site.id) == 0) group.sites.push_back(site.id);
+      if (!std::ranges::contains(group.sites, site.id)) group.sites.push_back(site.id);
     }
   }
   std::erase_if(directory.roster, [&](const Shift& shift) { return shift.site != centre; });

@@ -383,7 +383,7 @@ bool Arrival::has_new(EventKind kind) const {
 }
 
 bool Arrival::has_brought(ReportId report) const {
-  return before && std::ranges::count(before->reports, report) > 0;
+  return before && std::ranges::contains(before->reports, report);
 }
 
 bool Arrival::is_settled(const Delivery& delivery) const {

@@ -31,7 +31,7 @@ bool is_pending_withdrawal(const Instruction& one) { return one.is_pending() && 
 /// A withdrawn injection is phoned meanwhile.
 bool applies_here(const Context& ctx, const Exam& exam, const Instruction& theirs) {
   if (theirs.kind == InstructionKind::message)
-    return std::ranges::count(exam.messages, theirs.message, &ExamMessage::id) > 0;
+    return std::ranges::contains(exam.messages, theirs.message, &ExamMessage::id);
   if (theirs.kind != InstructionKind::protocol || is_pending_withdrawal(theirs)) return true;
   return theirs.text == protocol_text(ctx.directory(), exam);
 }

@@ -72,7 +72,7 @@ void adopt_final(Context& ctx, Exam& exam, const Exam& local, Report report) {
   if (is_being_read(exam)) readers.push_back(exam.last_reader = exam.reader);
   bool has_other_preliminary = false;
   for (const Report& other : exam.reports) {
-    const bool is_shared = std::ranges::count(local.reports, other.id, &Report::id) == 0;
+    const bool is_shared = !std::ranges::contains(local.reports, other.id, &Report::id);
     if (!is_shared || other.author == report.author) continue;
     readers.push_back(other.author);
     has_other_preliminary |= other.kind == ReportKind::preliminary;

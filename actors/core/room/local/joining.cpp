@@ -24,7 +24,7 @@ namespace {
 template <class Item>
 void add_missing(std::vector<Item>& have, const std::vector<Item>& more, std::size_t count_max) {
   for (const Item& item : more) {
-    if (have.size() < count_max && std::ranges::count(have, item) == 0) have.push_back(item);
+    if (have.size() < count_max && !std::ranges::contains(have, item)) have.push_back(item);
   }
 }
 
@@ -129,14 +129,14 @@ void join_history(Context& ctx, Exam& exam, const Arrival& arrival) {
     add_to_timeline(exam, item);
   }
   for (const Note& one : local.notes) {
-    if (std::ranges::count(exam.notes, one) > 0) continue;
+    if (std::ranges::contains(exam.notes, one)) continue;
     if (exam.notes.size() == limits::notes_count && !levels::resends_for_filing(ctx.level()))
       exam.notes.erase(exam.notes.begin());
     note(ctx, exam, EventKind::exam_imported, {});  // chooses which note to evict
     exam.notes.back() = one;
   }
   for (const ExamMessage& message : local.messages) {
-    const bool is_known = std::ranges::count(exam.messages, message.id, &ExamMessage::id) > 0;
+    const bool is_known = std::ranges::contains(exam.messages, message.id, &ExamMessage::id);
     if (!is_known) join_message(ctx, exam, message);
   }
   join_results(ctx, exam, local);
@@ -161,7 +161,7 @@ void join_protocol(Context& ctx, Exam& exam, const Arrival& arrival) {
       open_conflict(ctx, exam, "autre protocole donné en autonomie : " + local.protocol);
       // The hospital has been sent both, and cannot know which one holds.
       const bool was_sent =
-          std::ranges::count(local.deliveries, protocol_message, &Delivery::version) > 0;
+          std::ranges::contains(local.deliveries, protocol_message, &Delivery::version);
       if (was_sent && !has_begun(exam) && !has_begun(local))
         open_task(ctx, exam, TaskKind::call_technologist, ctx.rules().task);
     }
@@ -197,7 +197,7 @@ void join_protocol(Context& ctx, Exam& exam, const Arrival& arrival) {
 }
 
 bool has_rejected(const Exam& exam, const std::string& uid) {
-  return std::ranges::count(exam.imaging.rejected, uid) > 0;
+  return std::ranges::contains(exam.imaging.rejected, uid);
 }
 
 /// Does the local exam still have a study that a regulator ruled out in the shared room?

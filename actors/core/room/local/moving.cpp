@@ -70,7 +70,7 @@ bool awaits_reader(const State& state, const Exam& parent, const Exam& held) {
   if (!reader_can_finish(state, held)) return false;
   if (!can_continue_after_move(state, held)) return true;
   // The free readers already work in the shared room, so nobody would take a reading that waits.
-  return std::ranges::count(family_of(state, parent), ExamState::ready, &Exam::state) == 0;
+  return !std::ranges::contains(family_of(state, parent), ExamState::ready, &Exam::state);
 }
 
 void hold_for_move(Context& ctx, Exam& exam) {
@@ -167,7 +167,7 @@ void keep_for_reader(Context& ctx, Exam& exam, const Exam& moved) {
   const PersonId reader = moved.last_reader;
   // Another reader has it, or a person has decided otherwise in this room.
   const bool is_taken = exam.state != ExamState::ready || exam.reserved_for ||
-                        std::ranges::count(exam.excluded, reader) > 0;
+                        std::ranges::contains(exam.excluded, reader);
   // Their text is about another patient, side or procedure, or about other images.
   const bool has_changed =
       differs_from_local(ctx.state, exam, moved) || !has_same_images(exam, moved);

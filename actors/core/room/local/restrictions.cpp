@@ -12,7 +12,7 @@ bool acts_for_absent_role(const Context& ctx) {
   if (!person) return false;
   if (ctx.role == Role::duty_head) return !person->roles.contains(Role::duty_head);
   return ctx.role == Role::regulator &&
-         std::ranges::count(person->qualifications, local_qualifier, &Qualification::by) > 0;
+         std::ranges::contains(person->qualifications, local_qualifier, &Qualification::by);
 }
 
 CommandNumber command_number(const Context& ctx) {

@@ -40,7 +40,7 @@ void keep_unlinked_for_reopening(Context& ctx, ExamId closed, const Arrival& arr
   Memo memo = known ? *known : Memo{.key = key, .exam = closed};
   for (const std::string& uid : local.unlinked_studies) {
     memo.payloads.push_back(uid);
-    memo.text += std::ranges::count(local.imaging.rejected, uid) > 0 ? 'r' : '-';
+    memo.text += std::ranges::contains(local.imaging.rejected, uid) ? 'r' : '-';
   }
   put_memo(ctx, std::move(memo));
 }

@@ -262,7 +262,7 @@ GuardTail guard_tail_of(const Directory& directory) {
 
 bool take_guard_tail(const GuardTail& tail, Directory& directory) {
   for (Site& site : directory.sites) {
-    if (std::ranges::count(tail.automatic, site.id) > 0) site.works_alone = WorksAlone::automatic;
+    if (std::ranges::contains(tail.automatic, site.id)) site.works_alone = WorksAlone::automatic;
   }
   directory.swaps = tail.swaps;
   return guard_tail_of(directory) == tail;

@@ -16,8 +16,8 @@ bool has_number(const Exam& exam, const std::string& accession, const std::strin
   const auto lists = [&](const std::vector<std::string>& ordered, std::string Study::* linked,
                          const std::string& number) {
     const std::vector<Study>& studies = exam.imaging.studies;
-    return !number.empty() && (std::ranges::find(ordered, number) != ordered.end() ||
-                               std::ranges::find(studies, number, linked) != studies.end());
+    return !number.empty() && (std::ranges::contains(ordered, number) ||
+                               std::ranges::contains(studies, number, linked));
   };
   return lists(exam.request.accessions, &Study::accession, accession) ||
          lists(exam.request.studies, &Study::uid, uid);

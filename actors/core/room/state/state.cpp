@@ -297,7 +297,7 @@ State::Indexed State::place_of(const Exam& exam) const {
   if (exam.state == ExamState::in_regulation) place.claimed = exam.regulator_session;
   for (const Delivery& d : exam.deliveries) {
     const auto& owed = place.owed;
-    const bool listed = std::find(owed.begin(), owed.end(), d.owner) != owed.end();
+    const bool listed = std::ranges::contains(owed, d.owner);
     if (d.state == DeliveryState::pending && !listed) place.owed.push_back(d.owner);
   }
   return place;
@@ -394,7 +394,7 @@ SiteWork State::work_of(SiteId site) const {
 bool State::is_reachable(SiteId door) const {
   if (local_room()) return door == scalars_.local.site;
   const auto& lost = scalars_.unreachable;
-  if (std::find(lost.begin(), lost.end(), door) != lost.end()) return false;
+  if (std::ranges::contains(lost, door)) return false;
   const Site* site = directory_.site(door);
   return site && !site->draining && site->membership != Membership::removed;
 }

@@ -68,7 +68,7 @@ constexpr std::size_t research_room_exams_max = 64, research_bytes_max = 4 * 102
 
 bool ResearchRequest::selects(EstablishmentId hospital, UtcTime received_at) const {
   return (!from || *from <= received_at) && (!until || received_at < *until) &&
-         (hospitals.empty() || std::ranges::count(hospitals, hospital) > 0);
+         (hospitals.empty() || std::ranges::contains(hospitals, hospital));
 }
 
 Result<ResearchRequest> parse_research_request(std::string_view json, const Directory& directory) {

@@ -17,7 +17,7 @@ bool frees_reader(EventKind kind) {
       EventKind::offer_withdrawn,  EventKind::read_released,   EventKind::lease_expired,
       EventKind::read_suspended,   EventKind::read_taken_over, EventKind::exam_held,
       EventKind::images_wanted,    EventKind::exam_cancelled};
-  return std::ranges::find(kinds, kind) != std::end(kinds);
+  return std::ranges::contains(kinds, kind);
 }
 
 /// Joins each reader's holdings into stretches of work.

@@ -32,7 +32,7 @@ constexpr KeyId replay_key(std::size_t position) {
 /// An id that no site of `live` has. The replay adds that site to every provider group.
 SiteId added_site(const Directory& live) {
   SiteId id{1};
-  while (std::ranges::find(live.sites, id, &Site::id) != live.sites.end()) ++id.value;
+  while (std::ranges::contains(live.sites, id, &Site::id)) ++id.value;
   return id;
 }
 

@@ -94,7 +94,7 @@ bool is_part_of_name(const NameWords& part, const NameWords& whole) {
 
 bool share_a_word(const NameWords& one, const NameWords& other) {
   return std::ranges::any_of(one, [&](const std::string& word) {
-    return word.size() > 1 && !is_listed(word, particles) && std::ranges::count(other, word) > 0;
+    return word.size() > 1 && !is_listed(word, particles) && std::ranges::contains(other, word);
   });
 }
 

@@ -176,7 +176,7 @@ const Person* ReaderIndex::find_by_rpps(const TableRow& row, const std::string& 
   const std::string name = person_name_in(row);
   const auto written = name_words(name), known = name_words(found.front()->name);
   if (is_part_of_name(written, known) || is_part_of_name(known, written) ||
-      std::ranges::count(meant_by(name), found.front()) > 0)
+      std::ranges::contains(meant_by(name), found.front()))
     return found.front();
   row.refuse(Column::name, bilingual("the RPPS number {} is that of {}, not of \"{}\"",
                                      "le numéro RPPS {} est celui de {}, pas de « {} »", rpps,

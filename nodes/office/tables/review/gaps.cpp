@@ -72,8 +72,8 @@ Intervals unstaffed_hours(const Intervals& wanted, const Intervals& staffed) {
 bool reads_for(const Directory& d, GroupId id, const Shift& shift) {
   const ProviderGroup* group = d.group(id);
   return group &&
-         (std::ranges::count(group->sites, shift.site) > 0 ||
-          std::ranges::count(group->establishments, d.person(shift.person)->institution) > 0);
+         (std::ranges::contains(group->sites, shift.site) ||
+          std::ranges::contains(group->establishments, d.person(shift.person)->institution));
 }
 
 std::set<CalendarId> calendars_under(const Directory& d, const Agreement& agreement) {

@@ -104,7 +104,7 @@ class RosterReview {
       if (start_of(shift) >= day + night_end) continue;
       const TableRow& row = row_of(shift);
       const std::size_t pairs = std::min(evenings[day].size(), mornings[day].size());
-      const bool has_own_evening = std::ranges::count(evenings[day], shift.site, &Shift::site) > 0;
+      const bool has_own_evening = std::ranges::contains(evenings[day], shift.site, &Shift::site);
       const bool is_written_later = std::ranges::any_of(evenings[day], [&](const Shift& evening) {
         return change_.listed.contains(evening) &&
                (evening.site == shift.site || !has_own_evening) &&

@@ -194,7 +194,7 @@ FedTime call_due(const Exam& exam, const Instruction& instruction, const Rules& 
   if (exam.urgency != Urgency::p0) return instruction.at + rules.protocol_ack;
   const bool goes_by_feed =
       instruction.kind == InstructionKind::protocol &&
-      std::ranges::count(exam.deliveries, protocol_message, &Delivery::version) > 0;
+      std::ranges::contains(exam.deliveries, protocol_message, &Delivery::version);
   return instruction.at + (goes_by_feed ? std::min(feed_answer_time, rules.protocol_ack) : 0_ms);
 }
 

@@ -39,7 +39,7 @@ std::vector<const StoredLink*> links_of(const State& state, std::string_view fee
 bool takes_protocols(const State& state, const Establishment& hospital, std::string_view feed) {
   return std::ranges::any_of(links_of(state, feed), [&](const StoredLink* link) {
     return link->record.takes_protocols &&
-           (hospital.doors.empty() || std::ranges::count(hospital.doors, link->site) > 0);
+           (hospital.doors.empty() || std::ranges::contains(hospital.doors, link->site));
   });
 }
 

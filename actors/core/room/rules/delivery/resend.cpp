@@ -169,7 +169,7 @@ Refusal why_not_resent(const State& state, const Exam& exam, ReportVersion asked
   };
   if (is_report_suspended(exam) && std::ranges::none_of(exam.deliveries, is_refused_retraction))
     return refuse(Errc::wrong_state, Why::report_outdated);
-  if (asked && std::ranges::find(versions, asked) == versions.end()) {
+  if (asked && !std::ranges::contains(versions, asked)) {
     return refuse(Errc::bad_value, Why::no_such_version, {std::to_string(asked.value)});
   }
   const Establishment* hospital = state.directory().establishment(exam.request.establishment);

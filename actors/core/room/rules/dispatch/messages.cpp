@@ -28,7 +28,7 @@ Refusal why_no_part(const Attempt& ctx, const Exam& exam) {
 
 /// A message to the technologist is of no use after the report.
 FedTime escalation_due(const Exam& exam, const ExamMessage& message) {
-  if (std::ranges::count(exam.to_hospital, message.id, &Instruction::message) > 0) return {};
+  if (std::ranges::contains(exam.to_hospital, message.id, &Instruction::message)) return {};
   const bool waits = !message.is_escalated && message.to != Role::technologist &&
                      is_final(exam.state) && is_unread(exam, message);
   return waits ? std::max(message.at, exam.signed_at) + unread_message_max : FedTime{};
@@ -53,8 +53,7 @@ void instruct_message(Context& ctx, Exam& exam, const ExamMessage& message) {
 }
 
 bool lacks_mark(const ExamMessage& message, Role addressee, PersonId person) {
-  return message.to == addressee &&
-         std::ranges::find(message.read, person, &ReadMark::by) == message.read.end();
+  return message.to == addressee && !std::ranges::contains(message.read, person, &ReadMark::by);
 }
 
 /// More than the exam has if the command names an unknown message.

@@ -35,7 +35,7 @@ constexpr std::string_view decline_reasons[] = {"none", "images", "skill", "conf
 
 void exclude(Exam& exam, PersonId reader) {
   auto& list = exam.excluded;
-  if (std::find(list.begin(), list.end(), reader) != list.end()) return;
+  if (std::ranges::contains(list, reader)) return;
   if (list.size() == limits::excluded_readers_count) list.erase(list.begin());
   list.push_back(reader);
 }

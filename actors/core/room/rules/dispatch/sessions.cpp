@@ -56,7 +56,7 @@ Answer take_post(const Context& ctx, SiteId site, const std::string& post, Sessi
   const Site* found = ctx.directory().site(site);
   if (!found || found->enrolled.empty()) return {};
   const auto& enrolled = found->enrolled;
-  if (std::ranges::find(enrolled, post, &Post::name) == enrolled.end()) {
+  if (!std::ranges::contains(enrolled, post, &Post::name)) {
     return refuse(Errc::unauthorised, Why::not_a_post, {found->name});
   }
   for (const auto& [id, slot] : ctx.state.sessions().slots()) {
@@ -142,7 +142,7 @@ void revive(const Context& ctx, const Attach& command, Session& session) {
 void vacate_post(Context& ctx, SiteId site, const std::string& post, SessionId own) {
   const Site* centre = ctx.directory().site(site);
   if (!centre || (centre->enrolled.empty() && has_free_post(ctx, site, own))) return;
-  if (!centre->enrolled.empty() && std::ranges::count(centre->enrolled, post, &Post::name) == 0)
+  if (!centre->enrolled.empty() && !std::ranges::contains(centre->enrolled, post, &Post::name))
     return;
   std::vector<SessionId> absent;
   for (const auto& [id, slot] : ctx.state.sessions().slots()) {

@@ -226,7 +226,7 @@ Refusal check(const Attempt& ctx, const CloseTask& command) {
                                                  : refuse(Errc::wrong_state, Why::no_task);
   if (!may_close(ctx.role, task_owner(*ctx.exam, task->kind))) return refuse(Errc::unauthorised);
   const bool is_stranger = ctx.role == Role::reader && ctx.exam->reader != ctx.by &&
-                           std::ranges::count(ctx.exam->reports, ctx.by, &Report::author) == 0;
+                           !std::ranges::contains(ctx.exam->reports, ctx.by, &Report::author);
   if (task->kind == TaskKind::ai_result && is_stranger) return refuse(Errc::unauthorised);
   if (task->kind == TaskKind::unread_answer && is_uninvolved_reader(ctx, *ctx.exam))
     return refuse(Errc::unauthorised);

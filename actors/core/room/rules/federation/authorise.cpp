@@ -114,7 +114,7 @@ Errc authorise(const State& state, const Proposal& proposal, const Session* sess
     const bool is_hold = holds_any<Hold, Resume>(proposal.command);
     if (is_hold && !levels::lets_hospital_hold(state.scalars().level)) return Errc::unauthorised;
     const auto* reopen = std::get_if<Reopen>(&proposal.command);
-    if (reopen && std::ranges::count(exams_to_reopen(state), reopen->exam) > 0) return Errc::ok;
+    if (reopen && std::ranges::contains(exams_to_reopen(state), reopen->exam)) return Errc::ok;
     role = Role::node;
   }
   return command_info(proposal.command.index()).is_for(role) ? Errc::ok : Errc::unauthorised;

@@ -16,7 +16,7 @@ constexpr Millis planned_stop_max = 2_min;
 constexpr Millis hand_over_max = 2_min;
 
 bool lists_site(const std::vector<SiteId>& sites, SiteId site) {
-  return std::ranges::find(sites, site) != sites.end();
+  return std::ranges::contains(sites, site);
 }
 
 void announce_resend(Context& ctx, EventKind kind, EstablishmentId id) {
@@ -41,8 +41,8 @@ void open_resend(Context& ctx, ResendTask task) {
 bool is_known_stopped(const Context& ctx, const CentreContact& contact) {
   if (!levels::keeps_hospitals_served(ctx.level()) || contact.cut_at) return false;
   const Site* site = ctx.directory().site(contact.site);
-  return std::ranges::count(ctx.state.scalars().planned_stops, contact.site, &PlannedStop::site) >
-             0 ||
+  return std::ranges::contains(ctx.state.scalars().planned_stops, contact.site,
+                               &PlannedStop::site) ||
          (site && site->membership == Membership::learner && !contact.back_at);
 }
 
@@ -105,7 +105,7 @@ void follow_contacts(Context& ctx) {
   auto& contacts = ctx.state.edit_scalars().contacts;
   if (contacts.size() < ctx.directory().sites.size()) {
     for (const Site& site : ctx.directory().sites) {
-      if (std::ranges::count(contacts, site.id, &CentreContact::site) == 0)
+      if (!std::ranges::contains(contacts, site.id, &CentreContact::site))
         contacts.push_back({site.id, ctx.at, {}, {}});
     }
   }

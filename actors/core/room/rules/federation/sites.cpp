@@ -59,7 +59,7 @@ Answer on_site_contact(Context& ctx, const SiteContact& command) {
     return {};
   }
   auto& lost = ctx.state.edit_scalars().unreachable;
-  if (std::find(lost.begin(), lost.end(), command.site) != lost.end()) return {};
+  if (std::ranges::contains(lost, command.site)) return {};
   lost.push_back(command.site);
   std::sort(lost.begin(), lost.end());
   ctx.concerns_all_exams = true;

@@ -18,7 +18,7 @@ void add_names(std::vector<std::string>& have, const std::vector<std::string>& m
                std::size_t count_max) {
   for (const std::string& name : more) {
     if (name.empty() || name.size() > limits::name_bytes || have.size() >= count_max) continue;
-    if (std::find(have.begin(), have.end(), name) == have.end()) have.push_back(name);
+    if (!std::ranges::contains(have, name)) have.push_back(name);
   }
 }
 
@@ -90,7 +90,7 @@ Refusal check_dose(const Exam& exam) {
 /// Once for each cause, however many messages report the scan.
 /// @param cause Stored as the note that identifies it: its wording is frozen.
 void open_scan_task(Context& ctx, Exam& exam, const char* cause) {
-  if (std::ranges::count(exam.notes, cause, &Note::text) > 0) return;
+  if (std::ranges::contains(exam.notes, cause, &Note::text)) return;
   note(ctx, exam, EventKind::acquisition_reported, cause);
   open_task(ctx, exam, TaskKind::unapproved_scan, ctx.rules().task);
 }

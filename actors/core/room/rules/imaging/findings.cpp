@@ -55,7 +55,7 @@ bool is_news_for(const Exam& exam, const Finding& finding) {
 }
 
 bool shows_result(const Exam& exam, Bits128 key) {
-  return std::ranges::count(exam.possible_findings, key, &PossibleFinding::source) > 0;
+  return std::ranges::contains(exam.possible_findings, key, &PossibleFinding::source);
 }
 
 /// Alerts again if the task is open already.
@@ -136,7 +136,7 @@ ResultFit result_fit(const State& state, const Exam& exam, const Unmatched& resu
   using enum ResultFit;
   const Study& named = result.study;
   if (exam.parent || is_ended_unread(exam.state) ||
-      std::ranges::count(exam.imaging.rejected, named.uid) > 0)
+      std::ranges::contains(exam.imaging.rejected, named.uid))
     return none;
   const bool is_compared = levels::compares_identities(state.scalars().level);
   const bool may_ask = is_compared && is_alarming(result.finding);
@@ -361,7 +361,7 @@ const Exam& reopen_for_result(Context& ctx, const Exam& closed) {
 bool names_exam(const Study& result, const Exam& exam) {
   const auto own = order_numbers_in(exam.request.sealed, exam.request.key.number);
   const auto is_own = [&](std::string_view number) {
-    return std::ranges::count(own, number) > 0 || has_number(exam, std::string(number), {});
+    return std::ranges::contains(own, number) || has_number(exam, std::string(number), {});
   };
   return has_number(exam, {}, result.uid) ||
          std::ranges::any_of(order_numbers_in(result.sealed, result.accession), is_own);

@@ -15,7 +15,7 @@ namespace {
 
 bool has_study_in(const Exam& exam, StudyState state) {
   const std::vector<Study>& studies = exam.imaging.studies;
-  return std::ranges::find(studies, state, &Study::state) != studies.end();
+  return std::ranges::contains(studies, state, &Study::state);
 }
 
 std::uint32_t image_total(const Exam& exam) {
@@ -75,7 +75,7 @@ void late_images_arrive(Context& ctx, Exam& exam, const Study& before, const Stu
 
 void list_study(Exam& exam, const std::string& uid) {
   std::vector<std::string>& uids = exam.request.studies;
-  const bool is_listed = std::ranges::find(uids, uid) != uids.end();
+  const bool is_listed = std::ranges::contains(uids, uid);
   if (!is_listed && uids.size() < limits::studies_count) uids.push_back(uid);
   std::erase_if(exam.imaging.priors, [&](const Prior& prior) { return prior.uid == uid; });
 }

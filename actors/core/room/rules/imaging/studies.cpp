@@ -185,7 +185,7 @@ Answer note_prior(Context& ctx, const NoteStudy& c) {
   const identity::Match match = match_of_prior(ctx.state, *found, c.sealed);
   if (!c.second.empty() || match == identity::Match::other) return refuse(Errc::other_patient);
   const std::vector<std::string>& rejected = found->imaging.rejected;
-  const bool is_rejected = std::ranges::find(rejected, c.study) != rejected.end();
+  const bool is_rejected = std::ranges::contains(rejected, c.study);
   if (is_rejected || has_number(*found, c.accession, c.study)) return done_again(*found);
   std::vector<Prior> priors = found->imaging.priors;
   const bool is_listed = lists_patient_number(sealed, patient_number_in(c.sealed));
@@ -268,7 +268,7 @@ Answer unlink_manually(Context& ctx, const Exam& found, const SettleStudy& c) {
   }
   if (!linked_study(found, c.study)) {
     const std::vector<std::string>& rejected = found.imaging.rejected;
-    const bool is_again = std::ranges::find(rejected, c.study) != rejected.end();
+    const bool is_again = std::ranges::contains(rejected, c.study);
     return is_again ? done_again(found) : refuse(Errc::not_found, Why::study_not_linked);
   }
   Exam& exam = ctx.state.edit_exam(found.id);

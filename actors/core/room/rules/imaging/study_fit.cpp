@@ -46,7 +46,7 @@ bool is_fitting_date(const State& state, const Exam& exam, const std::string& da
 }
 
 bool names_study(const Exam& exam, const std::string& uid) {
-  return std::ranges::count(exam.request.studies, uid) > 0;
+  return std::ranges::contains(exam.request.studies, uid);
 }
 
 std::string_view misfit_of(const State& state, const Exam& exam, const Study& study) {

@@ -20,13 +20,13 @@ using Status = UnmatchedStatus;
 /// out for another exam with that number.
 void drop_borrowers(const State& state, const Study& study, std::vector<ExamId>& numbered) {
   const auto has_rejected_it = [&](ExamId id) {
-    return std::ranges::count(state.exams().find(id)->imaging.rejected, study.uid) > 0;
+    return std::ranges::contains(state.exams().find(id)->imaging.rejected, study.uid);
   };
   if (std::ranges::none_of(numbered, has_rejected_it)) return;
   std::erase_if(numbered, [&](ExamId id) {
     const Exam& exam = *state.exams().find(id);
     return !names_study(exam, study.uid) &&
-           std::ranges::count(exam.request.accessions, study.accession) == 0;
+           !std::ranges::contains(exam.request.accessions, study.accession);
   });
 }
 
@@ -36,7 +36,7 @@ std::vector<const Exam*> numbered_exams(const State& state, const Unmatched& rec
   std::vector<ExamId> ids =
       state.exams_numbered(record.hospital, record.study.accession, record.study.uid);
   if (levels::shares_studies(state.scalars().level)) drop_borrowers(state, record.study, ids);
-  const bool is_listed = std::ranges::find(ids, record.exam) != ids.end();
+  const bool is_listed = std::ranges::contains(ids, record.exam);
   if (record.status == Status::doubt && !is_listed) ids.push_back(record.exam);
   std::vector<const Exam*> exams;
   for (const ExamId id : ids) {
@@ -222,7 +222,7 @@ bool may_get(const Exam& exam, const Unmatched& record) {
   const std::vector<std::string>& rejected = exam.imaging.rejected;
   return exam.request.establishment == record.hospital && !exam.parent &&
          !is_ended_unread(exam.state) && !linked_study(exam, record.study.uid) &&
-         std::ranges::find(rejected, record.study.uid) == rejected.end();
+         !std::ranges::contains(rejected, record.study.uid);
 }
 
 Unmatched record_of(const Exam& exam, Study study) {

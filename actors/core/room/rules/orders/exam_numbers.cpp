@@ -12,7 +12,7 @@ Answer on_skip_exam_numbers(Context& ctx, const SkipExamNumbers& command) {
   auto& counters = ctx.state.edit_scalars().doors;
   // Every possible id: a centre that was added in the lost entries will be added again.
   for (std::uint16_t id = 1; id <= limits::sites_count; ++id) {
-    const bool has_counter = std::ranges::count(counters, SiteId{id}, &DoorCounter::door) > 0;
+    const bool has_counter = std::ranges::contains(counters, SiteId{id}, &DoorCounter::door);
     if (!has_counter) counters.push_back({SiteId{id}, 0});
   }
   for (DoorCounter& counter : counters) counter.last = std::max(counter.last, command.through);

@@ -33,7 +33,7 @@ std::vector<std::string> typed_texts(const Exam& exam) {
 }
 
 bool is_late_text(const Exam& exam, const std::string& text) {
-  return std::ranges::count(exam.late_text.hashes, hash_of(text).low) > 0;
+  return std::ranges::contains(exam.late_text.hashes, hash_of(text).low);
 }
 
 bool has_payload(const Exam& exam, const std::string& sealed) {
@@ -109,7 +109,7 @@ struct RoomCopy {
   bool counts;
 
   bool has_seen(const std::string& text) const {
-    return counts && !is_late_text(exam, text) && std::ranges::count(typed_texts(exam), text) > 0;
+    return counts && !is_late_text(exam, text) && std::ranges::contains(typed_texts(exam), text);
   }
   bool has_seen_order(const Exam& of) const {
     return counts && !exam.late_text.is_in_order && has_payload(exam, of.request.sealed);

@@ -17,7 +17,7 @@ namespace {
 template <class Names>
 void add_all(Names& have, const Names& more, std::size_t count_max) {
   for (const auto& name : more) {
-    const bool known = std::find(have.begin(), have.end(), name) != have.end();
+    const bool known = std::ranges::contains(have, name);
     if (!known && have.size() < count_max) have.push_back(name);
   }
 }

@@ -215,7 +215,7 @@ ExamId create(Context& ctx, const Submit& command, std::size_t i, std::uint16_t 
 void add_new(std::vector<std::string>& have, const std::vector<std::string>& said,
              std::size_t count_max) {
   for (const std::string& one : said) {
-    const bool known = std::find(have.begin(), have.end(), one) != have.end();
+    const bool known = std::ranges::contains(have, one);
     if (!known && have.size() < count_max) have.push_back(one);
   }
 }

@@ -207,7 +207,7 @@ bool names_twin(const Note& note) {
 }
 
 bool was_suspected(const Context& ctx, const Exam& exam, ExamId twin) {
-  return std::ranges::count(exam.notes, exam_number(ctx.directory(), twin), &Note::text) > 0;
+  return std::ranges::contains(exam.notes, exam_number(ctx.directory(), twin), &Note::text);
 }
 
 void suspect_twin(Context& ctx, Exam& exam, ExamId twin, Likeness likeness) {

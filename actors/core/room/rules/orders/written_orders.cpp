@@ -42,7 +42,7 @@ void release_order(Context& ctx, OrderRecord order, bool is_announced) {
   const bool may_be_corrected =
       is_announced && !order.unread && levels::assesses_changes(ctx.level());
   const auto phoned = ctx.state.memos_of(MemoKind::phoned_exam);
-  if (!may_be_corrected && std::ranges::count(phoned, order.exam, &Memo::exam) == 0) return;
+  if (!may_be_corrected && !std::ranges::contains(phoned, order.exam, &Memo::exam)) return;
   order.key = hash_canonical(order.key, order.exam);
   ctx.state.insert_order(order);
 }

@@ -26,8 +26,8 @@ void record_result_call(Context& ctx, Exam& exam, const TellResult& call) {
 
 bool is_uninvolved_reader(const Attempt& ctx, const Exam& exam) {
   if (ctx.role != Role::reader || exam.reader == ctx.by || exam.last_reader == ctx.by) return false;
-  return std::ranges::count(exam.reports, ctx.by, &Report::author) == 0 &&
-         std::ranges::count(exam.critical_marks, ctx.by, &CriticalMark::author) == 0 &&
+  return !std::ranges::contains(exam.reports, ctx.by, &Report::author) &&
+         !std::ranges::contains(exam.critical_marks, ctx.by, &CriticalMark::author) &&
          !is_author(exam, ctx.by);
 }
 

@@ -25,7 +25,7 @@ Errc may_ask(const Attempt& ctx, const Exam& exam, Purpose purpose) {
   if (ctx.role == Role::requester) {
     if (!finished || !may_speak_for(ctx, exam.request.establishment)) return Errc::unauthorised;
   } else if (ctx.role == Role::reader) {
-    const bool his = finished ? std::ranges::count(exam.reports, ctx.by, &Report::author) > 0 ||
+    const bool his = finished ? std::ranges::contains(exam.reports, ctx.by, &Report::author) ||
                                     is_author(exam, ctx.by)
                               : exam.reader_session == ctx.session && is_in_hand(exam.state);
     if (in_time && !his) return Errc::not_holder;

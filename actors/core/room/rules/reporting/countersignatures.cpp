@@ -197,7 +197,7 @@ Answer countersign(Context& ctx, Exam& review, Report text, const Sign& command)
 }
 
 bool is_countersignature(const Exam& parent, const Report& answer) {
-  return std::ranges::count(parent.countersignatures, answer.id, &Countersignature::report) > 0;
+  return std::ranges::contains(parent.countersignatures, answer.id, &Countersignature::report);
 }
 
 }  // namespace vigie::room

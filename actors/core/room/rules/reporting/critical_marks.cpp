@@ -25,7 +25,7 @@ void list_unsettled_findings(Exam& exam) {
   std::string findings;
   std::vector<PersonId> authors;
   for (auto mark = exam.critical_marks.rbegin(); mark != exam.critical_marks.rend(); ++mark) {
-    if (mark->is_settled || std::ranges::count(authors, mark->author) > 0) continue;
+    if (mark->is_settled || std::ranges::contains(authors, mark->author)) continue;
     authors.push_back(mark->author);
     for (const std::string_view finding : findings_in(mark->finding))
       add_finding(findings, finding);
@@ -60,7 +60,7 @@ std::vector<std::string_view> findings_in(std::string_view findings) {
 }
 
 void add_finding(std::string& findings, std::string_view finding) {
-  if (finding.empty() || std::ranges::count(findings_in(findings), finding) > 0) return;
+  if (finding.empty() || std::ranges::contains(findings_in(findings), finding)) return;
   if (!findings.empty()) {
     if (findings.size() + finding_separator.size() + finding.size() > limits::name_bytes) return;
     findings += finding_separator;

@@ -105,7 +105,7 @@ std::string regions_being_read(const State& state, const Exam& exam) {
   const bool has_main = main && !(is_open(exam) && is_outdated(main->text, exam));
   std::string titles(has_main ? "" : other_regions_title);
   for (const Exam* child : region_readings(state, exam)) {
-    if (is_open(*child) && std::ranges::count(exam.regions, child->id, &RegionText::reading) == 0)
+    if (is_open(*child) && !std::ranges::contains(exam.regions, child->id, &RegionText::reading))
       add_title(titles, region_title(child->request.region));
   }
   return titles;
@@ -180,7 +180,7 @@ std::string without_incomplete_notice(std::string text) {
 std::string common_findings(std::string_view one, std::string_view other) {
   std::string common;
   for (const std::string_view finding : findings_in(one)) {
-    if (std::ranges::count(findings_in(other), finding) > 0) add_finding(common, finding);
+    if (std::ranges::contains(findings_in(other), finding)) add_finding(common, finding);
   }
   return common;
 }
@@ -204,7 +204,7 @@ std::string distribute_blocks(Exam& exam, ExamId own, const Report& text, bool m
   for (const RegionBlock& block : region_blocks(whole)) {
     const auto region = std::ranges::find_if(
         exam.regions, [&](const RegionText& one) { return title_of(exam, one) == block.title(); });
-    if (region != exam.regions.end() && std::ranges::count(handled, region->reading) == 0) {
+    if (region != exam.regions.end() && !std::ranges::contains(handled, region->reading)) {
       handled.push_back(region->reading);
       // A held correction must not undo a newer one by a colleague.
       if (may_edit && region->text.index > text.index) continue;
@@ -236,7 +236,7 @@ std::string own_findings(const Exam& exam, const RegionText& own, std::string_vi
   std::string findings;
   for (const std::string_view finding : findings_in(mark)) {
     const auto has_it = [&](const RegionText& one) {
-      return std::ranges::count(findings_in(one.text.critical), finding) > 0;
+      return std::ranges::contains(findings_in(one.text.critical), finding);
     };
     if (has_it(own) || std::ranges::none_of(exam.regions, has_it)) add_finding(findings, finding);
   }

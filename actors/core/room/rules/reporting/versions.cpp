@@ -72,7 +72,7 @@ bool retracts_phoned_finding(const Context& ctx, const Exam& exam, const Report&
   if (!levels::settles_critical_by_call(ctx.level())) return false;
   const std::string before = critical_mark(exam);
   const auto is_removed = [&](std::string_view finding) {
-    return std::ranges::count(findings_in(version.critical), finding) == 0;
+    return !std::ranges::contains(findings_in(version.critical), finding);
   };
   return version.kind >= ReportKind::correction &&
          std::ranges::any_of(findings_in(before), is_removed) &&
