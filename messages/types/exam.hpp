@@ -172,12 +172,21 @@ struct OrderBasis {
   bool operator==(const OrderBasis&) const = default;
 };
 
+/// The images that a text was written for.
+struct ImagesRead {
+  std::uint32_t count = 0;    ///< 0: their number was not known
+  std::uint32_t removed = 0;  ///< of those: their study was deleted or unlinked since
+  /// How many of them the exam still has.
+  std::uint32_t remaining() const { return count - removed; }
+  bool operator==(const ImagesRead&) const = default;
+};
+
 /// What a text was written for.
 struct Basis {
   bool is_set = false;       ///< false for a text of a room below level 13
   bool is_inferred = false;  ///< the text is from below level 13, and got its basis later
   OrderBasis order = {};
-  std::uint32_t images = 0;      ///< 0: their number was not known
+  ImagesRead images = {};
   Set<Region> handed_over = {};  ///< the regions that colleagues were reading
   bool operator==(const Basis&) const = default;
 };

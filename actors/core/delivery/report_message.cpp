@@ -94,7 +94,7 @@ std::string change_in_words(const PreliminaryChange& change) {
 hl7::ReportHistory history_of(const Exam& exam, const Report& report, const hl7::Feed& feed) {
   if (report.kind == ReportKind::withdrawal) return {};
   hl7::ReportHistory out;
-  if (report.is_partial) out.images_read = report.basis.images;
+  if (report.is_partial) out.images_read = report.basis.images.count;
   for (const PreliminaryChange& change : preliminary_changes(exam, report))
     out.preliminary_changes.push_back(change_in_words(change));
   const bool is_appended =

@@ -208,8 +208,8 @@ class Printer {
           PrintedTone::danger);
     }
     if (report_.is_partial) {
-      add(Printed::notice, "IMAGES NON LUES", hl7::unread_images_warning(report_.basis.images),
-          PrintedTone::danger);
+      add(Printed::notice, "IMAGES NON LUES",
+          hl7::unread_images_warning(report_.basis.images.count), PrintedTone::danger);
     }
     if (!is_version(report_.kind)) return;
     for (const std::string& finding : preliminary_findings(exam_, report_)) {

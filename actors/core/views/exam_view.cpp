@@ -208,7 +208,7 @@ replies::ReportRow report_row(const View& v, const Exam& e, const Report& r) {
                          .misses_change = warns_of_missed_change(e, r),
                          .sent_as = sent_as(e, r),
                          .revision = r.revision};
-  if (r.is_partial) row.images_read = r.basis.images;
+  if (r.is_partial) row.images_read = r.basis.images.count;
   if (row.misses_change) add_former_order(row, r, e);
   if (row.sent_as) row.replaced = r.kind == ReportKind::late && is_final(e.state);
   return row;

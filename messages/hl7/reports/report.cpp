@@ -483,11 +483,10 @@ class ReportWriter {
 }  // namespace
 
 std::string unread_images_warning(std::uint32_t images_read) {
-  if (images_read == 1)  // also stands for none, after a wrong study was unlinked
-    return "ATTENTION : des images sont arrivées depuis la rédaction de ce compte rendu, et n'ont "
-           "pas été lues.";
-  return "ATTENTION : ce compte rendu ne couvre que les " + std::to_string(images_read) +
-         " images reçues avant sa rédaction. D'autres sont arrivées depuis, et n'ont pas été lues.";
+  const std::string images =
+      images_read == 1 ? "l'image reçue" : "les " + std::to_string(images_read) + " images reçues";
+  return "ATTENTION : ce compte rendu ne couvre que " + images +
+         " avant sa rédaction. D'autres sont arrivées depuis, et n'ont pas été lues.";
 }
 
 std::string with_addendum(std::string_view addendum, std::string_view text) {

@@ -54,8 +54,12 @@ Concerns outdated_by(const Report& text, const Exam& exam) {
 }
 
 bool lacks_images(const Report& text, const Exam& exam) {
-  return text.basis.images > 0 && text.basis.images < exam.images &&
+  return text.basis.images.count > 0 && text.basis.images.remaining() < exam.images &&
          text.kind != ReportKind::withdrawal;
+}
+
+ImagesRead fewer(ImagesRead one, ImagesRead other) {
+  return std::ranges::min(one, other, {}, &ImagesRead::remaining);
 }
 
 const Report* current_report(const Exam& exam) {

@@ -35,8 +35,10 @@ inline bool is_outdated(const Report& text, const Exam& exam) {
   return !outdated_by(text, exam).empty();
 }
 
-/// The exam has more images than the text was written for.
+/// The exam has images that the text was not written for.
 bool lacks_images(const Report& text, const Exam& exam);
+/// The one that covers less of the exam.
+ImagesRead fewer(ImagesRead one, ImagesRead other);
 
 /// The newest version, or else the preliminary report of an open exam; nullptr: there is none.
 const Report* current_report(const Exam& exam);

@@ -20,10 +20,11 @@ namespace vigie {
 /// Versions of the client and peer protocols that this build speaks.
 inline constexpr std::uint16_t protocol_version_min = 1;
 inline constexpr std::uint16_t protocol_version = 1;
-/// The room's level that this build can apply.
+/// The lowest level at which a node serves, and which its peers must support: that of 0.4.0. Lower
+/// levels only replay stored logs.
+inline constexpr Level level_min{12};
+/// The highest level that this build can apply.
 inline constexpr Level level_max{13};
-/// From this level on, every node can receive a directory above limits::directory_frame_bytes.
-inline constexpr Level large_directory_level{9};
 
 enum class NodeMode : std::uint8_t {
   starting,

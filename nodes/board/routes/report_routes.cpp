@@ -39,7 +39,7 @@ PersonId signer_of(const replies::ReportRow& report, const Directory& directory)
 
 /// A row says that its text is outdated, and not in what. The printer needs no more than that.
 Basis basis_of(const replies::ReportRow& row, const Exam& record) {
-  Basis basis{.is_set = true, .order = current_order(record), .images = row.images_read};
+  Basis basis{.is_set = true, .order = current_order(record), .images = {row.images_read}};
   if (row.misses_change) basis.order.unknown = Concerns::of(Concern::procedure);
   return basis;
 }

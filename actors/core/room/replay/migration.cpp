@@ -83,7 +83,7 @@ void infer_basis(const Exam& exam, Report& text, bool is_unfit) {
   text.basis = {.is_set = true,
                 .is_inferred = true,
                 .order = is_unfit ? earlier_order(exam) : current_order(exam),
-                .images = has_task(exam, TaskKind::images_after_report) ? 0 : exam.images};
+                .images = {has_task(exam, TaskKind::images_after_report) ? 0 : exam.images}};
 }
 
 /// Level 12 left an outdated region in the whole report, and did not record a local room's results.

@@ -84,10 +84,9 @@ void list_study(Exam& exam, const std::string& uid) {
 /// it. Call it before the exam's images are counted again.
 void uncount_study(Exam& exam, const Study& wrong) {
   for_each_text(exam, [&](Report& text) {
-    std::uint32_t& covered = text.basis.images;
+    const std::uint32_t covered = text.basis.images.remaining();
     const bool was_read = covered >= exam.images || wrong.changed <= text.index;
-    if (covered == 0 || covered < wrong.images || !was_read) return;
-    covered = std::max(covered - wrong.images, 1u);  // 0 would mean that the number is unknown
+    if (was_read && covered >= wrong.images) text.basis.images.removed += wrong.images;
   });
 }
 

@@ -119,21 +119,20 @@ OrderBasis order_written_for(const State& state, const Exam& exam, const Report&
 std::uint32_t images_known_to(const Exam& exam, PersonId author) {
   std::uint32_t images = exam.images_at_acceptance;
   for_each_text(exam, [&](const Report& text) {
-    if (text.author == author) images = std::max(images, text.basis.images);
+    if (text.author == author) images = std::max(images, text.basis.images.remaining());
   });
   return images;
 }
 
-/// The number of images that the text of the entry was written for.
-std::uint32_t images_covered(const Context& ctx, const Exam& exam, PersonId author,
-                             bool is_queued) {
+/// The images that the text of the entry was written for.
+ImagesRead images_covered(const Context& ctx, const Exam& exam, PersonId author, bool is_queued) {
   std::uint32_t images = ctx.written_images > 0 ? ctx.written_images : exam.images;
   if (const std::uint32_t known = is_queued ? images_known_to(exam, author) : 0)
     images = std::min(images, known);
   // Only closing the task images_after_report says that the later images have been read.
   const Report* before = is_final(exam.state) ? current_report(exam) : nullptr;
-  if (before && lacks_images(*before, exam)) images = std::min(images, before->basis.images);
-  return images;
+  if (before && lacks_images(*before, exam)) return fewer({images}, before->basis.images);
+  return {images};
 }
 
 }  // namespace
@@ -252,7 +251,7 @@ void bind_text(const State& state, const Exam& exam, Report& text, std::uint32_t
   if (!levels::binds_texts(state.scalars().level)) return;
   text.basis = {.is_set = true,
                 .order = order_written_for(state, exam, text, revision),
-                .images = exam.images,
+                .images = {exam.images},
                 .handed_over = regions_handed_over(state, exam)};
   text.text = with_quoted_headings(state, exam, std::move(text.text));
 }

@@ -96,14 +96,14 @@ void exclude_unreviewed_regions(Exam& exam) {
 void confirm_images(Exam& exam) {
   for (RegionText& region : exam.regions) {
     if (region.text.basis.is_set && !is_outdated(region.text, exam))
-      region.text.basis.images = exam.images;
+      region.text.basis.images = {exam.images};
   }
   const Report* current = current_report(exam);
   if (!current || !current->basis.is_set) return;
   const std::vector<const Report*> confirmed = texts_sent_with(*current, exam);
   for (Report& text : exam.reports) {
     if (!std::ranges::contains(confirmed, &text)) continue;
-    text.basis.images = exam.images;
+    text.basis.images = {exam.images};
     // The current one loses its remark at the end of the entry, which also sends them all again.
     text.is_partial &= &text == current;
   }

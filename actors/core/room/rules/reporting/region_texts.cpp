@@ -424,8 +424,8 @@ Report whole_report(const State& state, const Exam& exam, Report basis) {
       basis.text.empty() && exam.regions.size() == 1;  // the others were cancelled
   for (const RegionText& region : exam.regions) {
     if (is_outdated(region.text, exam)) continue;
-    if (basis.basis.is_set && region.text.basis.images > 0)
-      basis.basis.images = std::min(basis.basis.images, region.text.basis.images);
+    if (basis.basis.is_set && region.text.basis.images.count > 0)
+      basis.basis.images = fewer(basis.basis.images, region.text.basis.images);
     append_paragraph(basis.text, is_alone ? region.text.text : region_section(state, exam, region));
     for (const std::string_view finding : findings_in(region.text.critical))
       add_finding(basis.critical, finding);

@@ -245,7 +245,8 @@ TEST(Studies, ASecondPatientUnderALinkedUidTakesTheLinkOff) {
 }
 
 TEST(Studies, AReportOnAWrongStudyDoesNotCoverTheRightOne) {
-  for (const bool is_unlinked_first : {false, true}) {
+  for (const auto [is_unlinked_first, images] :
+       {std::pair{false, 280u}, {true, 280u}, {false, 1u}, {true, 1u}}) {
     ImagingNight night;
     Actor& anne = night.read(p_anne);
     anne.next();
@@ -253,10 +254,12 @@ TEST(Studies, AReportOnAWrongStudyDoesNotCoverTheRightOne) {
     night.report(night.study("1.1", "N1", "P1", StudyState::quiet, 300));
     ASSERT_EQ(anne.sign(exam, 1).code, Errc::ok);
     if (is_unlinked_first) night.settle(exam, "1.1", StudyAction::unlink);
-    night.report(night.study("1.2", "N1", "P1", StudyState::quiet, 280));
+    night.report(night.study("1.2", "N1", "P1", StudyState::quiet, images));
     if (!is_unlinked_first) night.settle(exam, "1.1", StudyAction::unlink);
-    ASSERT_EQ(night.exam(exam).images, 280u);
-    EXPECT_TRUE(night.exam(exam).reports.back().is_partial) << is_unlinked_first;
+    ASSERT_EQ(night.exam(exam).images, images);
+    const Report& report = night.exam(exam).reports.back();
+    EXPECT_TRUE(report.is_partial) << is_unlinked_first << ' ' << images;
+    EXPECT_EQ(report.basis.images.count, 300u) << "the number that its readers are told";
   }
 }
 
