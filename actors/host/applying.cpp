@@ -107,6 +107,7 @@ void count_command(telemetry::RoomMetrics& metrics, const Command& command, cons
 void Host::apply(Now now, const std::vector<LogEntry>& entries) {
   failpoint(Failpoint::apply_before);
   const LogIndex from = room().applied();
+  const bool was_too_old = room().level() < level_min;
   room::Effects effects;
   for (const LogEntry& entry : entries) {
     if (halting_.stops_before(entry)) break;
@@ -129,7 +130,6 @@ void Host::apply(Now now, const std::vector<LogEntry>& entries) {
     shell_.ports.directory_changed(std::make_shared<const Directory>(directory()));
     shell_.ports.members_changed();
     orders_.order(now);
-    if (shell_.leads) leadership_.raise_level(now);
     proposals_.resend(now, true);  // who waited for the first directory
     subscriptions_.end_blind();
     presence_.turn_keys(service_.mode());
@@ -142,6 +142,10 @@ void Host::apply(Now now, const std::vector<LogEntry>& entries) {
   if (is_redated) {
     leadership_.clock_corrected(now);
     shell_.ports.publish(batches_.fresh());  // the subscribers' cards have the old dates
+  }
+  if (was_too_old && room().level() >= level_min && room().directory().version > 0) {
+    proposals_.resend(now, true);
+    shell_.ports.publish(batches_.fresh());  // with the deliveries that have waited
   }
   reads_.applied(now);
 }

@@ -4,7 +4,6 @@
 #include <utility>
 #include <variant>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "actors/host/storage/chunk_compression.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
@@ -24,9 +23,7 @@ void send_snapshot_chunk(const SnapshotChunkRead& read, Snapshots& snapshots, Pe
   snapshots.was_read_for(wish.to);
   if (!bytes) return;
   replica::SnapshotChunk chunk{wish.meta, wish.number, *bytes};
-  const PeerView* peer = peers.find(wish.to);
-  if (peer && peer->level_received_at && peer->level >= room::levels::of_compressed_snapshots)
-    compress_chunk(chunk);
+  compress_chunk(chunk);
   std::vector<replica::Message> one;
   one.push_back({wish.to, wish.term, std::move(chunk)});
   peers.send_raft(one);
@@ -48,8 +45,7 @@ Host::Host(HostSettings settings, replica::Start start, room::Room room, std::ui
       leases_(shell_, proposals_),
       presence_(shell_, local()),
       subscriptions_(shell_),
-      reads_(shell_, peers_, proposals_,
-             [this](Now at, Wish wish) { serving_.resume(at, std::move(wish)); }),
+      reads_(shell_, peers_, [this](Now at, Wish wish) { serving_.resume(at, std::move(wish)); }),
       leadership_transfer_(shell_, peers_, halting_),
       orders_(shell_, peers_, leadership_transfer_),
       archives_(shell_, peers_),
@@ -151,16 +147,18 @@ BootTime Host::next_deadline(Now now) const {
 bool Host::pump(Now now) {
   notice_stall(now);
   leadership_.work(now);
+  level_raising_.work(now);
   presence_.report_lost_readers(now);
   peer_input_.report_links(now);
   reads_.ask_leader(now);
-  if (links_level_ != room().level() && is_in_service()) note_links(now);
+  if (!were_links_noted_in_service_ && is_in_service()) note_links(now);
   proposals_.send(now);
   while (!is_quarantined() && shell_.replica.has_output()) {
     replica::Output output = shell_.replica.take_output();
     leave_if_damaged();
     carry_out(now, output);
     leadership_.work(now);
+    level_raising_.work(now);
     proposals_.send(now);
   }
   leave_if_damaged();
@@ -294,10 +292,9 @@ void Host::housekeep(Now now) {
 
 void Host::note_links(Now now) {
   shell_.has_served |= is_in_service();
-  links_level_ = is_in_service() ? room().level() : Level{};
+  were_links_noted_in_service_ = is_in_service();
   NoteLinks note = shell_.ports.link_changes(room().state(), fed_now(now), is_in_service());
-  if (note.links.empty() || !room::levels::delivers_every_message(links_level_)) return;
-  if (std::exchange(is_noting_links_, true)) return;
+  if (note.links.empty() || !is_in_service() || std::exchange(is_noting_links_, true)) return;
   note.links.resize(std::min(note.links.size(), noted_links_max));
   on_local(now, std::move(note), [this](const Answer&) { is_noting_links_ = false; });
 }

@@ -31,6 +31,7 @@
 #include "actors/host/cluster/leadership.hpp"
 #include "actors/host/cluster/leadership_transfer.hpp"
 #include "actors/host/cluster/leases.hpp"
+#include "actors/host/cluster/level_raising.hpp"
 #include "actors/host/cluster/membership.hpp"
 #include "actors/host/cluster/peers.hpp"
 #include "actors/host/cluster/service.hpp"
@@ -174,6 +175,7 @@ class Host {
   Expiry expiry_{shell_, timekeeping_, archives_, local()};
   Auditing auditing_{shell_, local()};
   Leadership leadership_;
+  LevelRaising level_raising_{shell_, halting_, peers_, proposals_};
   EventBatches batches_;
   Canary canary_;
   Uploads uploads_;
@@ -195,7 +197,7 @@ class Host {
   };
   std::deque<AfterWrite> after_write_;
   BootTime housekeeping_at_;
-  Level links_level_;  ///< at which note_links() last ran; 0: it was out of service
+  bool were_links_noted_in_service_ = false;
   bool is_noting_links_ = false;
   BootTime expected_deadline_;
 };

@@ -5,9 +5,7 @@
 #include <variant>
 
 #include "actors/core/room/reader_sessions.hpp"
-#include "actors/core/room/rules/confinement.hpp"
 #include "actors/core/room/rules/context.hpp"
-#include "actors/core/room/rules/levels.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/views/waits.hpp"
 #include "actors/host/clients/auditing.hpp"
@@ -37,6 +35,19 @@ SiteId centre_for(const room::State& state, PersonId person, const std::string& 
   const bool has_post = last && std::ranges::contains(last->enrolled, known->post, &Post::name);
   const bool stays = post.empty() ? goes_on || has_post : goes_on && known->post == post;
   return stays ? SiteId{} : centre_of_reader(state.directory(), person, post, now);
+}
+
+/// What the room does not check. This must not depend on the room's state: an earlier attempt of
+/// the request may still commit.
+Result<void> check_arguments(const Command& command) {
+  const std::string* reference = auditors_reason(command);
+  if (reference && !reference->empty() && !room::states_reference(*reference)) {
+    return error_of(Errc::bad_value, Why::reason_unclear);
+  }
+  const auto* deferral = std::get_if<DeferWait>(&command);
+  if (deferral && !views::is_wait_name(deferral->wait))
+    return error_of(Errc::not_found, Why::no_such_wait, {deferral->wait});
+  return {};
 }
 
 }  // namespace
@@ -115,7 +126,7 @@ void Serving::handle(Now now, ClientInput& in, ClientRequest& request) {
     refused.answer.request = request.request;
     outbox_.to_client(in.connection, std::move(refused));
   };
-  // A node that is catching up has an old level and directory, and another node may already have
+  // A node that is catching up has an old directory, and another node may already have
   // taken this request. The client must send it again, and not report it as refused.
   const bool is_catching_up = !replica_.leader() || room_.applied() < replica_.commit_bound();
   const bool is_behind_client = is_catching_up && room_.applied() < request.seen;
@@ -146,17 +157,12 @@ void Serving::handle(Now now, ClientInput& in, ClientRequest& request) {
     return refuse_by_state(error_of(Errc::bad_value, Why::centre_unknown));
   }
   // Nobody can be let in; what they signed is taken under the numbers of before.
-  if (attach && node_.service.is_cut_off()) {
+  const bool awaits_level = replica_.leader() && room_.level() < level_min;
+  const bool may_repair = awaits_level && may_precede_service(request.command);
+  if (attach && node_.service.is_cut_off() && !may_repair) {
     return refuse_early({Errc::no_leader, {}});
   }
-  if (const auto known = check_level(request.command, room_.level()); !known) {
-    return refuse_by_state(known.error());
-  }
   if (auto* apply = std::get_if<ApplyDirectory>(&request.command)) {
-    // apply() cannot refuse it: below level 9 it must do what older nodes do.
-    if (const auto known = check_level(apply->directory, room_.level()); !known) {
-      return refuse_by_state(known.error());
-    }
     const room::Session* session = room_.state().sessions().find(request.session);
     const bool may = session && session->key == key->id && session->role == Role::administrator;
     const auto done =
@@ -171,8 +177,8 @@ void Serving::handle(Now now, ClientInput& in, ClientRequest& request) {
     check_side(room_.state(), request.command);
   }
   queries_.listed().complete(request.command);
-  if (const auto allowed = check_privacy(*key, request); !allowed) {
-    return refuse_by_state(allowed.error());
+  if (const auto valid = check_arguments(request.command); !valid) {
+    return refuse_by_state(valid.error());
   }
   Pending pending;
   Proposal proposal;
@@ -221,33 +227,6 @@ bool Serving::exceeds_share(const Key& key, const ClientRequest& request) const 
     if (slot.record.live && slot.record.key == key.id) ++own;
   }
   return live >= sessions_shared && own >= sessions_per_key;
-}
-
-/// What the room does not check: an auditor's reason and, below level 10, the sender's hospital.
-Result<void> Serving::check_privacy(const Key& key, const ClientRequest& request) const {
-  const Command& command = request.command;
-  const std::string* reference = auditors_reason(command);
-  if (reference && !reference->empty() && !room::states_reference(*reference)) {
-    return error_of(Errc::bad_value, Why::reason_unclear);
-  }
-  // This must not depend on the room: an earlier attempt of the request may still commit.
-  const auto* deferral = std::get_if<DeferWait>(&command);
-  if (deferral && !views::is_wait_name(deferral->wait))
-    return error_of(Errc::not_found, Why::no_such_wait, {deferral->wait});
-  if (room::levels::confines_to_hospital(room_.level())) return {};
-  // This node may not have applied the session's attach yet.
-  Accessor who{key.person, key.id, reference ? Role::auditor : Role::assistant};
-  const room::Session* session = room_.state().sessions().find(request.session);
-  if (session && session->key == key.id && !reference) {
-    who = {session->person, key.id, session->role, session->post};
-  }
-  auto allowed = room::check_confinement(room_.state(), who.person, who.role, command);
-  if (!allowed) {
-    const AuditedExam named{exam_of(command)};
-    shell_.audit.record(who,
-                        {AuditKind::command, name_of(command), {&named, 1}, Errc::unauthorised});
-  }
-  return allowed;
 }
 
 /// Only the entry node sets the members that are cleared here.
@@ -336,7 +315,7 @@ void Serving::handle(Now now, ClientInput& in, Query& query) {
 
 void Serving::handle(Now now, ClientInput& in, UploadPart& part) {
   const auto key = shell_.good_key(in.key);
-  auto taken = uploads_.take(now.boot, directory(), room_.level(), key ? *key : nullptr, part);
+  auto taken = uploads_.take(now.boot, directory(), key ? *key : nullptr, part);
   outbox_.to_client(in.connection, taken.ack);
   if (taken.request) handle(now, in, *taken.request);
 }
@@ -346,8 +325,7 @@ void Serving::handle(Now now, ClientInput& in, UploadPart& part) {
 /// too: it is kept.
 Errc Serving::refused_now(Now now, const Command& command) const {
   if (settings_.is_quarantined()) return Errc::quarantined;
-  if (node_.halting.is_halted() && !(is_report(command) && node_.store_and_forward.may_keep()))
-    return Errc::apply_halted;
+  if (node_.halting.is_halted() && !is_report(command)) return Errc::apply_halted;
   if (has_submit(command) && !ports_.intake_open()) {
     return Errc::disk_full;
   }
@@ -378,7 +356,6 @@ bool Serving::refuse_quarantined(const ClientInput& in) {
 }
 
 void Serving::answered(Pending& pending, const Answer& answer) {
-  if (pending.barrier) return reads_.passed(pending, answer);
   ClientAnswer out{pending.session, pending.incarnation, answer};
   out.answer.request = pending.request;
   if (pending.unreadable.code != Errc::ok && answer.code == Errc::unknown_command) {

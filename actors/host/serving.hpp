@@ -50,7 +50,6 @@ class Serving : Part {
   bool refuse_quarantined(const ClientInput& in);
   Errc refused_now(Now now, const Command& command) const;
   bool exceeds_share(const Key& key, const ClientRequest& request) const;
-  Result<void> check_privacy(const Key& key, const ClientRequest& request) const;
   Result<void> complete_order(Now now, Proposal& proposal);
   void compare_with_twins(Command& command) const;
 

@@ -29,7 +29,7 @@ struct PeerHeader {
   std::uint64_t run = 0;         ///< drawn at each start: two processes are told apart
   replica::LogPosition held;     ///< end of its log when it started
   std::uint16_t generation = 0;  ///< of its membership, by its own log
-  std::uint8_t transport = 0;    ///< transport::version; 0: it takes only whole, direct frames
+  std::uint8_t transport = 0;    ///< transport::version
   bool operator==(const PeerHeader&) const = default;
 };
 
@@ -79,22 +79,21 @@ struct SiteStatus {
   Term term;
   Bits128 digest;  ///< of its room at `applied`
   bool leader = false;
-  std::uint32_t unreplicated = 0;  ///< commands taken at its door, not yet applied there
-  std::uint32_t undelivered = 0;   ///< reports that it owes to hospitals
-  std::string version;             ///< of its program
-  bool archive_complete = true;    ///< false while it fetches closed exams that it missed
-  bool intake_stopped = false;     ///< its disk has only its reserve left (design D17)
-  replica::LogPosition kept;       ///< committed and on its disk: it will never say less (D16)
-  bool archive_checked = false;    ///< its archive was read since its start, and is right
-  LogIndex halted_at;              ///< it applies nothing from here on; 0: it applies everything
-  bool disk_slow = false;          ///< it should not lead
-  UtcTime utc;                     ///< by its machine's clock; 0: it does not tell
-  bool refuses_you = false;        ///< it does not listen to whom it says this
-  // From nodes with a transport only.
-  std::uint8_t service_problem = 0;     ///< actors::ServiceProblem
-  SiteId via{};                         ///< relays its frames to the leader; 0: none
-  bool hears_you = false;               ///< the recipient's frames reach it directly
-  std::vector<SiteId> reaches{};        ///< the centres to which it can relay
+  std::uint32_t unreplicated = 0;    ///< commands taken at its door, not yet applied there
+  std::uint32_t undelivered = 0;     ///< reports that it owes to hospitals
+  std::string version;               ///< of its program
+  bool archive_complete = true;      ///< false while it fetches closed exams that it missed
+  bool intake_stopped = false;       ///< its disk has only its reserve left (design D17)
+  replica::LogPosition kept;         ///< committed and on its disk: it will never say less (D16)
+  bool archive_checked = false;      ///< its archive was read since its start, and is right
+  LogIndex halted_at;                ///< it applies nothing from here on; 0: it applies everything
+  bool disk_slow = false;            ///< it should not lead
+  UtcTime utc;                       ///< by its machine's clock; 0: it does not tell
+  bool refuses_you = false;          ///< it does not listen to whom it says this
+  std::uint8_t service_problem = 0;  ///< actors::ServiceProblem
+  SiteId via{};                      ///< relays its frames to the leader; 0: none
+  bool hears_you = false;            ///< the recipient's frames reach it directly
+  std::vector<SiteId> reaches{};     ///< the centres to which it can relay
   std::vector<SiteService> services{};  ///< from a leader that has committed in its term
   LogIndex erased{};  ///< the room::Forgotten::changed up to which its erasure is complete
   FedTime counted{};  ///< federation time, as it has counted it without a reboot; 0: unknown
@@ -146,7 +145,7 @@ struct PeerFrame {
   std::optional<ArchiveChunk> archive_chunk;
   std::vector<std::uint64_t> reads;               ///< for the leader: how far is the log?
   std::vector<replica::ReadState> read_states;    ///< from the leader; index 0: it leads no more
-  std::vector<std::uint32_t> proposal_checksums;  ///< one for each proposal, or none
+  std::vector<std::uint32_t> proposal_checksums;  ///< one for each proposal
   std::optional<transport::Flow> flow;
   std::optional<transport::Piece> piece;
   std::optional<transport::Relayed> relayed;

@@ -374,7 +374,7 @@ struct Answer {
   exams @11 :List(UInt64) $means(exam);
   # For a Submit with several requests: all exams, in the order of the requests. At most 16.
   why @12 :UInt16;
-  # The reason as a number, for translation (messages/README.md, Reasons). 0: none, or an older node.
+  # The reason as a number, for translation (messages/README.md, Reasons). 0: none.
   about @13 :List(Text);
   # The values for the placeholders in the reason's text. At most 4.
 }
@@ -468,7 +468,7 @@ struct QueryReply {
   reader @5 :ReaderState;
   # The reply to the query `reader`.
   why @6 :UInt16;
-  # For a refusal, its reason as a number, as in Answer. 0: none, or an older node.
+  # For a refusal, its reason as a number, as in Answer. 0: none.
   about @7 :List(Text);
   # The values for the placeholders in the reason's text. At most 4.
 }
@@ -2120,7 +2120,7 @@ struct ExamCard {
   instructions @26 :Text;
   # The regulator's free text with the protocol; at most `details`.
   revision @27 :UInt32;
-  # Starts at 1, and grows with each change that must be reviewed. 0 from an older node.
+  # Starts at 1, and grows with each change that must be reviewed.
   unacked @28 :UInt16;
   # What the unacknowledged changes are about, as in Assessment.concerns.
   inProgress @29 :Bool;

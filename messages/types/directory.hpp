@@ -390,22 +390,15 @@ bool is_web_url(std::string_view text);
 /// images are. @return Was there anything of it?
 bool drop_dates_and_viewers(Directory& directory);
 
-/// Names the first thing in `directory` that only level 9 supports, such as "need_to_know" or "the
-/// role auditor". Empty: there is none.
-std::string level_9_feature(const Directory& directory);
-/// A federation that is founded with such a directory starts at level 9.
-inline bool needs_level_9(const Directory& directory) {
-  return !level_9_feature(directory).empty();
-}
-/// A protocol says whether it injects. A federation that is founded so starts at level 10.
+/// It has a field or a role that came with level 9.
+bool needs_level_9(const Directory& directory);
+/// A protocol says whether it injects.
 bool needs_level_10(const Directory& directory);
 /// Gives each protocol of `wanted` the injection that its code has in `live`, if any.
 void inherit_injections(const Directory& live, Directory& wanted);
 /// The same two for Protocol::procedure_codes.
 bool needs_level_11(const Directory& directory);
 void inherit_procedure_codes(const Directory& live, Directory& wanted);
-/// @errors level_too_low, with the remedy: `directory` needs a higher level than `level`.
-Result<void> check_level(const Directory& directory, Level level);
 /// Resets the fields that a node below level 9 does not decode.
 void drop_level_9_fields(Directory& directory);
 /// Gives `wanted` the values of those fields from `live`, wherever it has the default.

@@ -1,5 +1,5 @@
-// The parts of a directory that older nodes do not know. Such a node ignores a field that it cannot
-// decode, and lets a role that it does not know see every patient.
+// The fields of a directory that came with levels 9 to 11. Only the replay of older logs and the
+// stored formats ask about them.
 #include <algorithm>
 #include <map>
 
@@ -7,27 +7,19 @@
 
 namespace vigie {
 
-std::string level_9_feature(const Directory& directory) {
-  if (directory.rules.need_to_know) return "need_to_know";
-  if (directory.rules.keep_closed > 0) return "keep_closed";
-  if (directory.rules.second_factor) return "second_factor";
+bool needs_level_9(const Directory& directory) {
+  const Rules& rules = directory.rules;
+  if (rules.need_to_know || rules.keep_closed > 0 || rules.second_factor) return true;
   for (const Person& person : directory.people) {
-    if (person.roles.contains(Role::auditor)) return "the role auditor";
-    if (person.roles.contains(Role::board)) return "the role board";
-  }
-  for (const Key& key : directory.keys) {
-    if (key.role != Role::none) return "the role of key " + std::to_string(key.id.value);
+    if (person.roles.contains(Role::auditor) || person.roles.contains(Role::board)) return true;
   }
   for (const Site& site : directory.sites) {
-    if (!site.display_name.empty()) return "display_name";
-    if (site.works_alone != WorksAlone::confirm) return "works_alone";
+    if (!site.display_name.empty() || site.works_alone != WorksAlone::confirm) return true;
   }
-  for (const Establishment& hospital : directory.establishments) {
-    if (hospital.images_from_pacs) return "images_from_pacs";
-    if (!hospital.display_name.empty()) return "display_name";
-    if (!hospital.address.empty()) return "a hospital's address";
+  for (const Establishment& one : directory.establishments) {
+    if (one.images_from_pacs || !one.display_name.empty() || !one.address.empty()) return true;
   }
-  return {};
+  return std::ranges::any_of(directory.keys, [](const Key& key) { return key.role != Role::none; });
 }
 
 bool needs_level_10(const Directory& directory) {
@@ -56,17 +48,6 @@ void inherit_procedure_codes(const Directory& live, Directory& wanted) {
     const Protocol* known = live.protocol(protocol.code);
     protocol.procedure_codes = known ? known->procedure_codes : std::vector<std::string>{};
   }
-}
-
-Result<void> check_level(const Directory& directory, Level level) {
-  const std::string current = std::to_string(level.value);
-  const std::string feature = level < Level{9} ? level_9_feature(directory) : std::string();
-  if (!feature.empty())
-    return error_of(Errc::level_too_low, Why::needs_level_9, {feature, current});
-  if (level < Level{11} && needs_level_11(directory))
-    return error_of(Errc::level_too_low, Why::needs_level_11, {"procedure_codes", current});
-  if (level >= Level{10} || !needs_level_10(directory)) return {};
-  return error_of(Errc::level_too_low, Why::needs_level_10, {"injection", current});
 }
 
 void drop_level_9_fields(Directory& directory) {

@@ -71,6 +71,7 @@ void Centre::start() {
   birth.instance = {chance_.draw(), site.value | 1u};
   birth.machine_boot = machine_.identity();
   birth.founding = founding_;
+  birth.founding_level = level_at(options_, 0);
   birth.sites = options_.sites;
   birth.local_timing = local_timing_of(options_);
   due_ = {};

@@ -7,14 +7,13 @@ namespace {
 
 Directory founding_directory(const Options& options) {
   Directory directory = town_directory(options.sites, options.profile.close_after);
-  // The other runs start at level 1 and raise it.
   if (options.seed % 3 == 0 && options.directed.empty()) add_privacy(directory);
   if (has_erratic_users(options)) add_erratic_users(directory);
   if (options.local_room == LocalRoom::often) {
     add_feed_hospitals(directory, lone_site_of(options));
     if (options.seed % 8 == 5)
       directory.rules.close_after = 5_s;  // so that exams close during a cut
-    for (Site& site : directory.sites) {  // only a directory of level 9 can say so
+    for (Site& site : directory.sites) {
       if (needs_level_9(directory)) site.works_alone = WorksAlone::automatic;
     }
   }

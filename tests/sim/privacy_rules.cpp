@@ -55,8 +55,8 @@ void PrivacyRules::check_end(SiteId site, const actors::Host& host,
                              const storage::Journal& journal) {
   const room::State& state = host.room().state();
   check_accounts(site, host.room());
-  if (needs_level_9(state.directory()) && !state.patient_secret()) {
-    findings_.add("D19", "founded at level 9 without a patient secret", {}, {}, site);
+  if (state.directory().version > 0 && !state.patient_secret()) {
+    findings_.add("D19", "founded without a patient secret", {}, {}, site);
   }
   if (!state.forgotten().changed || host.is_quarantined()) return;
   for (const auto& [id, slot] : state.exams().slots()) {

@@ -123,6 +123,7 @@ void Process::begin(const Birth& birth, const Profile& profile, site::RecoveredN
   s.peers_mark = std::move(recovered.peers_mark);
   s.quarantine = std::move(quarantine);
   s.founding = birth.founding;
+  s.founding_level = birth.founding_level;
   s.compare_with_twins = hospital::compare_with_twins;
   s.complete_order = add_memo_to_order;
   s.patient_secret = {birth.seed, birth.instance.high};

@@ -26,6 +26,7 @@ struct Birth {
   InstanceId instance;  ///< of its data folder, should it be a new one
   std::string machine_boot;
   Directory founding;
+  Level founding_level = level_max;
   int sites = 3;
   std::optional<actors::LocalTiming> local_timing;  ///< nothing: it never works alone
 };

@@ -12,9 +12,6 @@ from support.programs import OPS, bin_dir
 
 
 class Nodes(Federation):
-    #: start() waits for this level. A new federation goes from level 1 to the newest in one step.
-    level_min = 2
-
     def __init__(self, *sites, more=()):
         """@param more Further arguments of `vigie init`."""
         super().__init__(tempfile.mkdtemp(prefix="vigie-e2e-"), bin_dir(), sites)
@@ -41,7 +38,7 @@ class Nodes(Federation):
 
         def is_founded():
             status = self.status() or {}
-            return status.get("has_leader") and any(row["level"] >= self.level_min for row in status["sites"])
+            return status.get("has_leader") and any(row["level"] >= 12 for row in status["sites"])
         wait_until("a leader, the founding and the newest rules", is_founded, 120)
 
     def catch_up(self):

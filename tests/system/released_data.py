@@ -1,6 +1,4 @@
 """For `ops/check upgrade`: data that the older release writes, and that must open after the upgrade."""
-import json
-import pathlib
 import shlex
 
 import hl7_sender
@@ -10,9 +8,7 @@ from support.nodes import Nodes
 
 SITE, PATIENT = "lyon", "TEMOIN"
 ADMINISTRATOR, OTHER_READER = "client.toml", 109
-WEAK_PASSWORD, STRONG_PASSWORD = "1234567890", "une phrase assez longue"
 DRAFT = {"text": "Épanchement pleural gauche."}
-PRIVACY_RULES = "[rules]\nneed_to_know = true\nkeep_closed = 90\n"
 
 
 def require(is_true: object, otherwise: str) -> None:
@@ -26,10 +22,7 @@ class ReleasedData:
 
     def __init__(self, nodes: Nodes) -> None:
         self.nodes = nodes
-        #: Releases from level 9 on start with the privacy rules, and refuse weak passwords.
-        self.was_private = self.has_need_to_know()
-        self.account = {"name": "lecteur thorax Lyon",
-                        "password": STRONG_PASSWORD if self.was_private else WEAK_PASSWORD}
+        self.account = {"name": "lecteur thorax Lyon", "password": "une phrase assez longue"}
         number, sender = hl7_sender.new_number(), hl7_sender.Sender(nodes, SITE)
         (self.exam,) = sender.send(PATIENT, hl7_sender.order(number))
         sender.send(PATIENT, hl7_sender.cancellation(number))
@@ -44,17 +37,8 @@ class ReleasedData:
         nodes.stop(self.server.name)
 
     def start_board(self) -> Board:
-        """Waits for a reply, because the boards of early releases do not log their start."""
-        self.server = self.nodes.start_board(SITE, wait=False)
-        board = Board(self.server.address)
-
-        def answers() -> bool:
-            try:
-                return bool(board.opener.open(board.address, timeout=10).read())
-            except OSError:
-                return False
-        wait_until("the board", answers, 60, self.nodes.log_file(self.server.name))
-        return board
+        self.server = self.nodes.start_board(SITE)
+        return Board(self.server.address)
 
     def log_in(self, board: Board) -> Board:
         def logged_in() -> Board | None:
@@ -77,43 +61,13 @@ class ReleasedData:
     def sees_patient(self, config: str) -> bool:
         return PATIENT in self.nodes.vigie("exam", self.exam, "--json", config=config, code=None)
 
-    def apply_privacy_rules(self, code: int | None) -> None:
-        """Not in directory.toml, which the older clients read and would refuse."""
-        file = pathlib.Path(self.nodes.path("private.toml"))
-        file.write_text(self.nodes.vigie("directory", "show").replace("[rules]\n", PRIVACY_RULES), "utf-8")
-        self.nodes.vigie("directory", "apply", str(file), code=code)
-
-    def has_need_to_know(self) -> bool:
-        return "need_to_know = true" in self.nodes.vigie("directory", "show")
-
-    def check_while_mixed(self) -> None:
-        if self.was_private:
-            return self.check_privacy()
-        self.apply_privacy_rules(None)
-        require(not self.has_need_to_know(), "need_to_know was accepted while an older node was running")
-
-    def check_open_access(self) -> None:
-        nodes = self.nodes
-        for config in (*map(nodes.only, nodes.sites), nodes.person(OTHER_READER)):
-            require(self.sees_patient(config), f"the closed exam {self.exam} is not shown with {config}")
-        warnings = json.dumps(nodes.ask("doctor", code=None)["warnings"])
-        for setting in ("need_to_know", "keep_closed", "second_factor", "key_file"):
-            require(setting in warnings, f"vigie doctor does not warn of {setting}: {warnings}")
-
     def check_after_upgrade(self) -> None:
         """Everything opens, everybody has the access of before, and no exam is erased."""
-        if not self.was_private:
-            self.check_open_access()
+        self.check_privacy()
         require(self.restore("by-newer") == self.backup_index, "the older backup restores to another index")
         draft = self.log_in(self.start_board()).ask(f"drafts/{self.exam}")
         require(draft["content"] == DRAFT, f"the older board's draft is now {draft}")
         self.nodes.stop(self.server.name)
-
-    def turn_on_privacy(self) -> None:
-        if not self.was_private:
-            self.apply_privacy_rules(0)
-            self.nodes.catch_up()
-        self.check_privacy()
 
     def check_privacy(self) -> None:
         for config in (ADMINISTRATOR, self.nodes.person(OTHER_READER)):

@@ -7,7 +7,7 @@
 // Normally one report at a time waits for its acknowledgement. If that is slow, further reports
 // follow on the same connection, and each acknowledgement is matched by its message id. If the
 // hospital does not echo the id, each report gets its own connection. A rejected report is retried
-// without limit, and delays no other exam. From level 11 on the room passes on one message of an
+// without limit, and delays no other exam. The room passes on one message of an
 // exam at a time; otherwise a later one waits here until the earlier has failed repeatedly.
 //
 // An idle connection is ended. Some listeners serve one connection at a time: another centre's

@@ -86,9 +86,8 @@ std::optional<DeliveryJob> unrecorded_job(Exam exam, ReportVersion version, cons
                       .issued_at = exam.state_since,
                       .id_count = exam.protocol_version,
                       .feed = feed}};
-  if (!version) exam.cancel_asked_at = exam.state_since;  // not recorded below level 9
   auto job = job_for(exam, exam.deliveries.front(), directory);
-  if (job) job->has_dated_id = job->is_sole_sender = true;
+  if (job) job->is_sole_sender = true;
   return job;
 }
 
@@ -104,8 +103,7 @@ bool is_current(const DeliveryJob& job, const Exam& exam) {
   }
   const Delivery* row = find_row(exam, job.version, job.recipient);
   return row && row->state == DeliveryState::pending && row->owner == row_of(job).owner &&
-         !is_replaced_since(exam, *row, job.index) &&
-         (!job.is_ordered_by_room || row == first_pending(exam, job.recipient));
+         !is_replaced_since(exam, *row, job.index) && row == first_pending(exam, job.recipient);
 }
 
 }  // namespace vigie::delivery

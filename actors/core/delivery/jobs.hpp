@@ -13,8 +13,7 @@ namespace vigie::delivery {
 std::optional<DeliveryJob> job_for(const Exam& exam, const Delivery& row,
                                    const Directory& directory);
 
-/// For a room that cannot have its row: one below level 11, or that of the feeds in trial. Only
-/// this node's memory holds the job.
+/// For the feeds in trial, whose room has no ledger. Only this node's memory holds the job.
 std::optional<DeliveryJob> unrecorded_job(Exam exam, ReportVersion version, const std::string& feed,
                                           const Directory& directory);
 

@@ -17,11 +17,11 @@ bool ends_deliveries(EventKind kind) {
          kind == EventKind::exam_moved || kind == EventKind::exam_removed;
 }
 
-/// DeliveryOutcome::none: the room need not, or at its level cannot, record it.
+/// DeliveryOutcome::none: the room need not record it.
 DeliveryOutcome to_record(SendOutcome outcome, const DeliveryJob& job, bool is_withdrawn) {
   using enum DeliveryOutcome;
   const auto if_news = [&](DeliveryFault fault, DeliveryOutcome news) {
-    return job.is_ordered_by_room && row_of(job).fault < fault ? news : none;
+    return row_of(job).fault < fault ? news : none;
   };
   switch (outcome) {
     case SendOutcome::delivered:
@@ -33,8 +33,7 @@ DeliveryOutcome to_record(SendOutcome outcome, const DeliveryJob& job, bool is_w
     case SendOutcome::refused:
       return if_news(DeliveryFault::refused, refused);
     case SendOutcome::refused_after_commit:
-      if (job.is_ordered_by_room) return refused_after_commit;
-      [[fallthrough]];
+      return refused_after_commit;
     case SendOutcome::failed:
       return is_withdrawn ? none : failed;
     default:
@@ -80,7 +79,7 @@ Ledger::Issue Ledger::issue_of(const DeliveryJob& job) {
 }
 
 /// A resend starts afresh and in version order, whatever is acknowledged or backing off. Any later
-/// message of the exam replaces its preliminary report and, if the room orders them, every other.
+/// message of the exam replaces the earlier one for its recipient.
 void Ledger::forget_replaced(const DeliveryJob& job, Effects& out) {
   const DeliveryKey key = key_of(job);
   const auto is_replaced = [now = issue_of(job)](const Issue& issue) {
@@ -91,10 +90,7 @@ void Ledger::forget_replaced(const DeliveryJob& job, Effects& out) {
   for (auto at = entries_.lower_bound({job.exam, {}, 0});
        at != entries_.end() && at->first.exam == job.exam;) {
     auto& [one, entry] = *at;
-    const bool is_earlier = one.recipient == key.recipient &&
-                            (job.is_ordered_by_room || one.version == preliminary_version);
-    const bool is_of_lower_level = job.is_ordered_by_room && !entry.job->is_ordered_by_room;
-    if (one == key ? is_of_lower_level || is_replaced(issue_of(*entry.job)) : is_earlier) {
+    if (one == key ? is_replaced(issue_of(*entry.job)) : one.recipient == key.recipient) {
       take_away(one, entry, out);
       at = entries_.erase(at);
     } else {
@@ -148,7 +144,7 @@ void Ledger::sent(DeliveryKey key, SendOutcome outcome, std::string detail, Effe
   // The job that replaced it may have gone to another centre, and arrived first.
   const bool may_be_late =
       outcome == SendOutcome::abandoned || (is_replaced && outcome == SendOutcome::delivered);
-  if (may_be_late && job != nullptr && job->is_ordered_by_room) {
+  if (may_be_late && job != nullptr) {
     const DeliveryResult late{key.exam, key.version, key.recipient, DeliveryOutcome::none,
                               {},       job->index};
     out.emplace_back(Propose{key, late, false, false});

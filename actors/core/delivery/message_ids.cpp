@@ -34,7 +34,7 @@ std::string job_id(const DeliveryJob& job, FedTime resent) {
   const Report* report = row.is_notice() ? nullptr : report_to_send(job);
   const FedTime written = report ? report->at : row.is_notice() ? row.issued_at : exam.state_since;
   std::string what = "received@" + std::to_string(exam.received_at.value);
-  if (job.has_dated_id) what += " written@" + std::to_string(written.value);
+  what += " written@" + std::to_string(written.value);
   if (row.is_notice()) what += " entry " + std::to_string(row.issued.value);
   if (resent && !row.is_notice()) what += " resent@" + std::to_string(resent.value);
   if (row.id_count > 0) what += " id " + std::to_string(row.id_count);
@@ -88,7 +88,7 @@ const Delivery* delivery_sent_as(std::string_view id, const Exam& exam,
   DeliveryJob job;
   job.record = exam;
   job.exam_number = exam_number(directory, exam.id);
-  job.has_dated_id = job.has_exam_in_id = true;
+  job.has_exam_in_id = true;
   for (const Delivery& delivery : exam.deliveries) {
     if (!hospital) break;
     job.recipient = delivery.recipient;

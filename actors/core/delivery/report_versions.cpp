@@ -259,7 +259,6 @@ std::vector<std::shared_ptr<const DeliveryJob>> stored_report_jobs(
     job.record = exam;
     job.version = exam.reports.back().version;
     job.dates = dates;
-    job.has_dated_id = true;
     set_identities(job, directory, one.author, one.revision);
     for (const std::string& feed : hospital->recipients) {
       job.feed = feed;

@@ -89,6 +89,13 @@ void note_edited_readers(const State& state, Effects& out) {
   }
 }
 
+/// Releases up to 0.4.0 set no level before the first directory, whose fields then decided it.
+Level level_implied_by(const Directory& first) {
+  if (needs_level_11(first)) return Level{11};
+  if (needs_level_10(first)) return Level{10};
+  return needs_level_9(first) ? Level{9} : Level{1};
+}
+
 void remember(Session& session, std::uint64_t content_hash, const Answer& answer, Level level) {
   session.last_request = answer.request;
   Remembered kept{answer.request, content_hash, answer};
@@ -147,13 +154,9 @@ Answer on_apply_directory(Context& ctx, const ApplyDirectory& command) {
     return refuse(Errc::bad_value, Why::directory_version, {std::to_string(expected)});
   }
   Directory wanted = command.directory;
-  // No older release can write a first directory that needs level 9 or higher.
-  const bool founds_with_privacy = expected == 1 && needs_level_9(wanted);
-  const bool founds_with_injections = expected == 1 && needs_level_10(wanted);
-  Level level = founds_with_privacy ? levels::of_privacy : ctx.level();
-  if (founds_with_injections) level = levels::of_injections;
-  const bool founds_with_codes = expected == 1 && needs_level_11(wanted);
-  if (founds_with_codes) level = Level{11};
+  const bool is_first = expected == 1;
+  const Level level = is_first ? std::max(ctx.level(), level_implied_by(wanted)) : ctx.level();
+  const bool takes_secret = is_first && (ctx.level() >= level_min || needs_level_9(wanted));
   if (level < levels::of_injections || command.omits_injection)
     inherit_injections(ctx.directory(), wanted);
   if (!levels::keeps_protocol_details(level) || command.omits_procedure_codes)
@@ -179,9 +182,8 @@ Answer on_apply_directory(Context& ctx, const ApplyDirectory& command) {
   directory->swaps = ctx.directory().swaps;
   trim_roster(ctx, *directory);
   drop_undone_swaps(*directory);
-  if (founds_with_privacy || founds_with_injections || founds_with_codes)
-    on_set_level(ctx, {level});
-  if (founds_with_privacy) ctx.state.set_patient_secret(command.patient_secret);
+  if (level > ctx.level()) on_set_level(ctx, {level});
+  if (takes_secret) ctx.state.set_patient_secret(command.patient_secret);
   if (levels::keeps_hospitals_served(level)) ask_moved_hospitals_to_resend(ctx, *directory);
   take_directory(ctx, std::move(*directory));
   return {};

@@ -34,8 +34,8 @@ LocalState LocalMode::next_state(BootTime now) const {
   }
   if (!facts_.is_in_service) return facts_.is_frozen ? returning : open;
   if (!facts_.has_room) return closed;
-  if (now >= steady_at_ || facts_.is_frozen) return facts_.is_empty ? closed : returning;
-  return facts_.can_take_back ? returning : state_;
+  const bool may_close = now >= steady_at_ || facts_.is_frozen;
+  return may_close && facts_.is_empty ? closed : returning;
 }
 
 }  // namespace vigie::actors

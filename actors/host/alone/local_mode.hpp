@@ -26,8 +26,6 @@ class LocalMode {
     bool has_room = false;   ///< false in the state open while its journal cannot be created
     bool is_empty = false;   ///< nothing in the local room is left to hand over
     bool is_frozen = false;  ///< the room only hands over, and never opens again
-    /// Below level 10 a second cut strands the exams in transit, so the return waits too.
-    bool can_take_back = true;
   };
 
   /// Closed, and out of service since `now`.

@@ -4,7 +4,6 @@
 #include <optional>
 #include <string>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "actors/core/room/rules/twins.hpp"
 #include "actors/core/room/state/patient_keys.hpp"
 #include "messages/types/exam_number.hpp"
@@ -58,8 +57,7 @@ Batch joined_memo(const room::State& shared, const Memo& local) {
   Batch batch{.steps = {{Remember{local.key, std::move(payloads), text}}},
               .memos = {{local.key, known ? known->revision : LogIndex{}}}};
   const bool may_have_hazard = known && known->key.kind == MemoKind::patient && known->text.empty();
-  if (has_dropped && may_have_hazard && room::levels::protects_hazards(shared.scalars().level))
-    batch.steps.push_back({lost_history(local.key.hospital)});
+  if (has_dropped && may_have_hazard) batch.steps.push_back({lost_history(local.key.hospital)});
   return batch;
 }
 
@@ -104,7 +102,7 @@ bool LocalReturn::work(Now now) {
 bool LocalReturn::take_back(Now now) {
   window_bytes_ = window_bytes_min;  // the next line may be thinner
   has_twin_.clear();
-  if (!is_due(now) || !room::levels::takes_moved_back(local_.room().level())) return false;
+  if (!is_due(now)) return false;
   remove_imported(now);
   const room::State& state = local_.room().state();
   state.briefs().each([&](const room::ExamBrief& brief) {

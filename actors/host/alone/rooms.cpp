@@ -4,7 +4,6 @@
 #include <limits>
 #include <utility>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "actors/host/alone/local_opening.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
@@ -123,17 +122,15 @@ void Rooms::follow_readings(Now now) {
 
 LocalMode::Facts Rooms::facts() const {
   const Site* self = shared_.directory().site(shared_.settings().self);
-  return {
-      // A centre with a stalled disk reaches the quorum, so its local room takes no new work.
-      .is_in_service = shared_.is_in_service() ||
-                       shared_.node().service.problem() == ServiceProblem::disk_stalled,
-      .may_open = obstacle().empty(),
-      .is_automatic = self && self->works_alone == WorksAlone::automatic,
-      .has_room = opening_ != nullptr,
-      .is_empty = status().state == LocalState::returning && opening_->handover().is_done() &&
-                  opening_->hazards().is_done() && setup_.ports->stored_messages() == 0,
-      .is_frozen = is_frozen(),
-      .can_take_back = opening_ && room::levels::takes_moved_back(opening_->host().room().level())};
+  return {// A centre with a stalled disk reaches the quorum, so its local room takes no new work.
+          .is_in_service = shared_.is_in_service() ||
+                           shared_.node().service.problem() == ServiceProblem::disk_stalled,
+          .may_open = obstacle().empty(),
+          .is_automatic = self && self->works_alone == WorksAlone::automatic,
+          .has_room = opening_ != nullptr,
+          .is_empty = status().state == LocalState::returning && opening_->handover().is_done() &&
+                      opening_->hazards().is_done() && setup_.ports->stored_messages() == 0,
+          .is_frozen = is_frozen()};
 }
 
 /// A node that could not hand its exams over afterwards must not take any. A halted node can, once
@@ -145,8 +142,7 @@ std::string_view Rooms::obstacle() const {
   if (!is_member || is_frozen() || shared_.node().service.mode() == NodeMode::quarantined)
     return local_out_of_federation;
   if (shared_.node().shell.syncs.is_stalled()) return local_disk_stalled;
-  const bool can_import = shared_.room().level() >= room::levels::of_local_rooms;
-  return can_import ? std::string_view{} : local_level_too_low;
+  return shared_.room().level() < level_min ? local_level_too_low : std::string_view{};
 }
 
 void Rooms::follow_mode(Now now) {
@@ -238,7 +234,7 @@ void Rooms::close(Now now) {
 
 void Rooms::settle_doubts(Now now) {
   if (doubts_.is_empty() || is_probing_ || now.boot < probe_at_) return;
-  if (!mode_.is_in_service() || shared_.room().level() < room::levels::of_local_rooms) return;
+  if (!mode_.is_in_service()) return;
   is_probing_ = needs_pump_ = true;
   probe_at_ = now.boot + 1_s;
   shared_.on_local(now, Tick{}, [this, revision = doubts_.revision()](const Answer& answer) {

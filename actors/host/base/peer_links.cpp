@@ -127,7 +127,6 @@ void PeerLinks::route(BootTime now, SiteId site, Link& link) {
 void PeerLinks::send(BootTime now, SiteId site, codec::PeerFrame& frame) {
   follow_leadership();
   Link& link = link_to(site);
-  if (link.is_legacy) return ready_.push_back({site, codec::encode_peer(frame)});
   route(now, site, link);
   const transport::LaneBytes bytes = lane_bytes(frame);
   const bool is_whole = bytes != transport::LaneBytes{} && link.channel.try_whole(now, bytes);
@@ -196,7 +195,7 @@ PeerLinks::Frames PeerLinks::take(BootTime now, const codec::PeerHeader& header)
   for (auto& [site, link] : links_) {
     const bool is_due =
         link.channel.has_unsent() || link.channel.is_reply_due() || link.is_probe_due;
-    if (is_due && !link.is_legacy) send_due(now, site, link, header);
+    if (is_due) send_due(now, site, link, header);
   }
   return std::exchange(ready_, {});
 }
@@ -230,13 +229,6 @@ PeerLinks::Received PeerLinks::receive(BootTime now, const codec::PeerFrame& fra
   Link& link = link_to(site);
   Received received;
   received.has_restarted = link.channel.on_run(frame.header.run);
-  link.is_legacy = frame.header.transport == 0;
-  if (link.is_legacy) {
-    for (const transport::Lane lane : all_lanes) link.channel.cancel(lane);
-    link.via = link.working_via = {};
-    if (!link.is_down) link.acknowledged_at = now;  // it reports nothing better
-    return received;
-  }
   if (is_direct) routes_.on_direct_frame(now, site);
   if (frame.status) routes_.reported(now, site, frame.status->hears_you, frame.status->reaches);
   if (!frame.flow) return received;
@@ -274,7 +266,6 @@ bool PeerLinks::is_transferring(BootTime now, SiteId site) const {
 
 replica::LinkState PeerLinks::log_state(SiteId site) const {
   const Link& link = find(site);
-  if (link.is_legacy) return {};
   constexpr transport::Lane lane = transport::Lane::log;
   return {link.channel.credit(lane), link.channel.is_in_transit(lane), link.channel.holds(lane)};
 }

@@ -1,6 +1,5 @@
 // How frames reach each peer (decision 12). Bulk data goes through the peer's transport::Channel,
 // and everything else overtakes it. transport::Routes chooses between the direct path and a relay.
-// A peer of a release without the transport is sent whole frames directly.
 #pragma once
 
 #include <map>
@@ -63,7 +62,6 @@ class PeerLinks {
   /// The channel to `site`; an idle one if nothing was ever exchanged with it.
   const transport::Channel& channel(SiteId site) const { return find(site).channel; }
   const transport::Routes& routes() const { return routes_; }
-  bool is_legacy(SiteId site) const { return find(site).is_legacy; }
   /// The relay through which `site` has received this node's frames; 0: none is in use.
   SiteId relay_to(SiteId site) const { return find(site).working_via; }
   /// When `site` last received a frame of this node; 0: never.
@@ -76,7 +74,6 @@ class PeerLinks {
   struct Link {
     explicit Link(const HostSettings& settings);
     transport::Channel channel;
-    bool is_legacy = false;
     bool is_down = false;
     bool is_probe_due = false;  ///< the direct path is to be tried again
     SiteId via;

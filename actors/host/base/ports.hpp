@@ -44,8 +44,9 @@ struct HostSettings {
   std::string clock_mark;  ///< value clock_value of the journal; empty: none
   std::string kept_mark;   ///< value codec::stored_reports_key of the journal; empty: none
   replica::Config raft;
-  Directory founding;      ///< proposed when the federation has no directory yet
-  Bits128 patient_secret;  ///< random; the federation's, if this node founds it at level 9
+  Directory founding;                ///< proposed when the federation has no directory yet
+  Bits128 patient_secret;            ///< random; the federation's, if this node founds it
+  Level founding_level = level_max;  ///< lower only in simulations of an upgrade
   /// Makes a directory's calendars know the year from then on; null: they are left as they are. By
   /// the zones of this machine, so that only what is proposed may go through it.
   std::function<Result<void>(Directory&, UtcTime)> expand_calendars;

@@ -32,7 +32,7 @@ void add_stamped(EntryBatch& batch, FedTime at, SiteId from, const std::string& 
                  std::uint32_t checksum) {
   Payload payload(codec::make_entry_payload(at, proposal));
   const auto copy = std::string_view(payload.bytes()).substr(stamp_bytes);
-  if (checksum != 0 && replica::checksum_of(copy) != checksum) {
+  if (replica::checksum_of(copy) != checksum) {
     return telemetry::log_error("entry_refused", {{"peer", from}, {"advice", checksum_advice}});
   }
   batch.emplace_back(EntryKind::command, std::move(payload));
@@ -46,11 +46,16 @@ Proposals::Proposals(Shell& shell, const Halting& halting, Answered answered)
       answered_(std::move(answered)),
       next_correlation_(shell.first_number()) {}
 
-/// Nodes below the level of large directories cannot decode a large entry.
-bool Proposals::fits_entry(const std::string& proposal, bool is_founding) const {
-  const bool may_be_large = is_founding || room_.level() >= large_directory_level;
-  return proposal.size() + stamp_bytes <=
-         (may_be_large ? limits::large_entry_bytes : limits::entry_bytes);
+bool may_precede_service(const Command& command) {
+  if (const auto* attach = std::get_if<Attach>(&command))
+    return attach->role == Role::administrator;
+  return holds_any<SetLevel, Tick, ChangeSite, MoveSite, Detach>(command);
+}
+
+/// No node serves without a directory, or below level_min.
+bool Proposals::must_wait(const Pending& pending) const {
+  if (room_.directory().version == 0) return !pending.founding;
+  return room_.level() < level_min && !pending.may_precede_service;
 }
 
 /// An entry that is too large would take its whole batch with it, and one that nobody can decode
@@ -58,9 +63,8 @@ bool Proposals::fits_entry(const std::string& proposal, bool is_founding) const 
 /// bytes of their own.
 Errc Proposals::unfit(const Pending& pending, const Command& command) const {
   const bool may_be_large = brings_directory(command) || holds_any<ImportExams>(command);
-  const bool fits = may_be_large ? fits_entry(pending.proposal, room_.directory().version == 0)
-                                 : pending.proposal.size() + stamp_bytes <= limits::entry_bytes;
-  if (!fits) return Errc::too_large;
+  const std::size_t bytes_max = may_be_large ? limits::large_entry_bytes : limits::entry_bytes;
+  if (pending.proposal.size() + stamp_bytes > bytes_max) return Errc::too_large;
   if (!pending.done) return Errc::ok;
   const auto readable = codec::decode_proposal(pending.proposal);
   return readable ? Errc::ok : readable.error().code;
@@ -86,7 +90,11 @@ void Proposals::propose(Now now, Proposal proposal, Pending pending) {
   const std::uint64_t correlation = next_correlation_++;
   proposal.door = settings_.self;
   proposal.correlation = correlation;
-  pending.founding = pending.connection == 0 && brings_directory(proposal.command);
+  const bool sets_first_level =
+      room_.directory().version == 0 && holds_any<SetLevel>(proposal.command);
+  pending.founding =
+      pending.connection == 0 && (brings_directory(proposal.command) || sets_first_level);
+  pending.may_precede_service = may_precede_service(proposal.command);
   pending.proposal = codec::encode_proposal(proposal);
   pending.checksum = replica::checksum_of(pending.proposal);
   pending.content_hash = proposal.content_hash;
@@ -98,7 +106,7 @@ void Proposals::propose(Now now, Proposal proposal, Pending pending) {
     pending_.emplace(correlation, std::move(pending));
     return answer(correlation, refused);
   }
-  if (room_.directory().version > 0 || pending.founding) to_send_.push_back(correlation);
+  if (!must_wait(pending)) to_send_.push_back(correlation);
   pending_.emplace(correlation, std::move(pending));
 }
 
@@ -120,11 +128,9 @@ void Proposals::propose_first(Now now, Command command) {
 }
 
 void Proposals::forward(SiteId from, codec::PeerFrame& frame) {
-  const bool has_checksums = frame.proposal_checksums.size() == frame.proposals.size();
-  for (std::size_t i = 0; i < frame.proposals.size(); ++i) {
-    const std::uint32_t checksum = has_checksums ? frame.proposal_checksums[i] : 0;
-    forwarded_.push_back({from, std::move(frame.proposals[i]), checksum});
-  }
+  if (frame.proposal_checksums.size() != frame.proposals.size()) return;
+  for (std::size_t i = 0; i < frame.proposals.size(); ++i)
+    forwarded_.push_back({from, std::move(frame.proposals[i]), frame.proposal_checksums[i]});
 }
 
 /// No duplicate is queued behind a transfer, which either holds the proposal or delays its entry.
@@ -145,11 +151,9 @@ bool Proposals::is_due(Now now, const Pending& pending, bool all) const {
 
 void Proposals::resend(Now now, bool all) {
   if (all) shell_.links.cancel(last_leader_, transport::Lane::proposals);
-  const bool founded = room_.directory().version > 0;
   to_send_.clear();
   for (const auto& [correlation, pending] : pending_) {
-    if (!founded && !pending.founding) continue;  // nobody is known yet: it waits
-    if (is_due(now, pending, all)) to_send_.push_back(correlation);
+    if (!must_wait(pending) && is_due(now, pending, all)) to_send_.push_back(correlation);
   }
 }
 
@@ -202,7 +206,8 @@ void Proposals::stamp_and_propose(Now now) {
     add_stamped(batch, at, settings_.self, pending->second.proposal, pending->second.checksum);
   }
   for (const auto& [from, proposal, checksum] : forwarded_) {
-    if (fits_entry(proposal, false)) add_stamped(batch, at, from, proposal, checksum);
+    if (proposal.size() + stamp_bytes <= limits::large_entry_bytes)
+      add_stamped(batch, at, from, proposal, checksum);
   }
   forwarded_.clear();
   if (batch.empty()) return;
@@ -225,7 +230,7 @@ void Proposals::answer(std::uint64_t correlation, const Answer& answer) {
     telemetry::log_error("directory_refused",
                          {{"code", errc_name(answer.code)}, {"why", answer.text}});
   }
-  if (pending.barrier || pending.connection != 0) {
+  if (pending.connection != 0) {
     answered_(pending, answer);
   } else if (pending.done) {
     pending.done(answer);
@@ -253,7 +258,7 @@ void Proposals::expire(Now now, Errc idle) {
     const bool is_large = is_large_proposal(pending.proposal);
     if (is_large && is_transferring && pending.sent) pending.since = pending.sent = now.boot;
     const bool is_late = now.boot - pending.since >= timeout + replication_time(pending);
-    const bool is_clients = pending.connection != 0 && !pending.barrier;
+    const bool is_clients = pending.connection != 0;
     // Its own entry can put this node behind for a while.
     const bool is_replicating = is_large && pending.sent && replica_.leader();
     const bool is_in_vain = idle != Errc::ok && is_clients && !pending.is_report &&
@@ -285,7 +290,7 @@ BootTime Proposals::forget_attaches(const Attach& again) {
   BootTime since;
   std::erase_if(pending_, [&](const auto& entry) {
     const Pending& waits = entry.second;
-    const bool is_attach = waits.connection != 0 && !waits.request && !waits.barrier;
+    const bool is_attach = waits.connection != 0 && !waits.request;
     const bool is_same = is_attach && !waits.sent && waits.session == again.session &&
                          waits.incarnation == again.incarnation;
     if (is_same && (!since || waits.since < since)) since = waits.since;
@@ -296,11 +301,7 @@ BootTime Proposals::forget_attaches(const Attach& again) {
 
 void Proposals::lose(Connection connection) {
   for (auto& [correlation, pending] : pending_) {
-    if (pending.connection != connection) continue;
-    pending.is_gone = true;
-    if (!pending.barrier) continue;
-    pending.barrier.reset();
-    pending.connection = 0;
+    if (pending.connection == connection) pending.is_gone = true;
   }
 }
 

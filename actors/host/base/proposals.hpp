@@ -5,9 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
-#include <optional>
 #include <string>
-#include <variant>
 #include <vector>
 
 #include "actors/host/base/halting.hpp"
@@ -30,6 +28,7 @@ struct Pending {
   Term sent_in;
   std::function<void(const Answer&)> done;  ///< local ones
   bool founding = false;                    ///< may go before the federation has a directory
+  bool may_precede_service = false;         ///< see Proposals::must_wait()
   bool of_leader = false;                   ///< ends with this node's leadership
   bool is_promised = false;                 ///< and not before: a lease counts on it
   bool is_report = false;                   ///< is kept here when nobody applies it
@@ -37,10 +36,11 @@ struct Pending {
   Error unreadable;  ///< what could not be taken of it; it only uses its number
   std::uint64_t stored_reports_write_no = 0;  ///< it is, once that write of them is synced
   ReportId report{};                          ///< the one that is kept here
-  /// Answered as soon as all that came before is applied here.
-  std::optional<std::variant<Query, Subscribe>> barrier;
-  PublicKey key{};  ///< whose barrier it is
 };
+
+/// Whether the command is accepted while the room is below level_min: only what raises the level,
+/// and what an administrator may need to restore a quorum.
+bool may_precede_service(const Command& command);
 
 class Proposals : Part {
  public:
@@ -91,9 +91,9 @@ class Proposals : Part {
   struct Forwarded {
     SiteId from;
     std::string proposal;
-    std::uint32_t checksum = 0;  ///< 0: its node computes none
+    std::uint32_t checksum = 0;
   };
-  bool fits_entry(const std::string& proposal, bool is_founding) const;
+  bool must_wait(const Pending& pending) const;
   Errc unfit(const Pending& pending, const Command& command) const;
   bool joins_earlier(const Pending& again);
   bool is_due(Now now, const Pending& pending, bool all) const;

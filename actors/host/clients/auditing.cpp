@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "actors/core/room/rules/context.hpp"
-#include "actors/core/room/rules/levels.hpp"
 #include "actors/core/room/rules/local_room.hpp"
 #include "actors/host/clients/rights_audit.hpp"
 #include "messages/support/text.hpp"
@@ -252,7 +251,7 @@ void Auditing::skipped(LogIndex from) {
 }
 
 void Auditing::witness(Now now) {
-  if (is_proposing_ || !replica_.leader() || !room::levels::witnesses_audit(room_.level())) return;
+  if (is_proposing_ || !replica_.leader()) return;
   const std::optional<AuditHead> head = shell_.audit.synced_head();
   if (!head || head == witnessed_) return;
   is_proposing_ = true;

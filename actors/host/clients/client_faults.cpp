@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <string>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "actors/core/room/state/canonical.hpp"
 
 namespace vigie::actors {
@@ -46,7 +45,6 @@ std::uint64_t ClientFaults::subject_of(Now now, EstablishmentId hospital, std::s
 }
 
 void ClientFaults::list_failed_order(Now now, EstablishmentId hospital, std::string_view number) {
-  if (!room::levels::keeps_memos(room_.level())) return;
   NoteRefusedOrder entry{hospital};
   // The number may be what caused the error, and must not make this command invalid too.
   const auto is_control = [](unsigned char byte) { return byte < ' ' || byte == 0x7F; };

@@ -28,7 +28,7 @@ class ClientFaults : Part {
 
   /// @errors unknown_establishment; unauthorised: the sender may not order for that hospital.
   Result<void> report(Now now, const Viewer& sender, const replies::FaultReport& fault);
-  /// Proposes it for the regulators' list of refused orders, which exists from level 10 on.
+  /// Proposes it for the regulators' list of refused orders.
   void list_failed_order(Now now, EstablishmentId hospital, std::string_view number);
 
  private:

@@ -213,7 +213,6 @@ std::optional<BootTime> ClientPresence::next_deadline(Now now) const {
 }
 
 void ClientPresence::propose_contact(Now now, const room::Session& session, bool reachable) {
-  if (room_.level() < Level{3}) return;
   local_(
       now, ReaderContact{session.id, session.incarnation, reachable},
       [this, id = session.id, incarnation = session.incarnation, reachable](const Answer& answer) {

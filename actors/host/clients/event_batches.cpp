@@ -43,21 +43,19 @@ std::vector<PackedCard> packed_cards_of(const std::vector<Event>& events,
 /// ignores the jobs that it already has.
 void EventBatches::add_pending_deliveries(ExamId id, AppliedBatch& batch) const {
   const Exam* exam = room_.state().exams().find(id);
-  if (!exam || (settings_.local_room && !shell_.local_room.may_deliver)) return;
-  const bool is_ordered = room::levels::delivers_every_message(room_.level());
+  const bool may_deliver = !settings_.local_room || shell_.local_room.may_deliver;
+  if (!exam || !may_deliver || room_.level() < level_min) return;
   for (const Delivery& row : exam->deliveries) {
     if (row.state != DeliveryState::pending || row.owner != settings_.self) continue;
-    if (is_ordered && &row != first_pending(*exam, row.recipient)) continue;
+    if (&row != first_pending(*exam, row.recipient)) continue;
     auto job = delivery::job_for(*exam, row, directory());
     if (!job) continue;
     if (!room::levels::binds_texts(room_.level())) room::replay::infer_bases(job->record);
     job->dates = batch.dates;
     job->index = batch.to;
-    job->has_dated_id = room::levels::dates_message_ids(room_.level());
     const bool keeps_older_id =
         !row.detail.empty() && !row.is_refused();  // room::keep_message_ids()
-    job->has_exam_in_id = room::levels::accepts_late_rejections(room_.level()) && !keeps_older_id;
-    job->is_ordered_by_room = is_ordered;
+    job->has_exam_in_id = !keeps_older_id;
     job->is_sole_sender = shell_.has_served && batch.to >= shell_.held.index &&
                           directory().establishment(exam->request.establishment)->doors.size() == 1;
     batch.owed.push_back(std::make_shared<DeliveryJob>(std::move(*job)));

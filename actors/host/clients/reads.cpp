@@ -26,12 +26,8 @@ bool has_no_place(const Range& waiting, Connection connection, GetWish get_wish)
 
 }  // namespace
 
-Reads::Reads(Shell& shell, const Peers& peers, Proposals& proposals, Serve serve)
-    : Part(shell),
-      peers_(peers),
-      proposals_(proposals),
-      serve_(std::move(serve)),
-      last_number_(shell.first_number()) {}
+Reads::Reads(Shell& shell, const Peers& peers, Serve serve)
+    : Part(shell), peers_(peers), serve_(std::move(serve)), last_number_(shell.first_number()) {}
 
 void Reads::defer(Now now, Wish wish, LogIndex seen) {
   const auto* again = std::get_if<Subscribe>(&wish.what);
@@ -67,22 +63,12 @@ void Reads::applied(Now now) {
 }
 
 void Reads::read_fresh(Now now, Wish wish) {
-  // A leader of an older release may not know ReadIndex.
-  if (room_.level() < Level{3}) return propose_barrier(now, std::move(wish));
   const auto get_wish = [](const auto& read) -> const Wish& { return read.second.wish; };
   if (has_no_place(fresh_, wish.connection, get_wish)) return refuse_as_busy(now, wish);
   fresh_.emplace(++last_number_, Fresh{std::move(wish), now.boot, {}, {}});
 }
 
 void Reads::await_commit(Now now, Passed passed) {
-  if (room_.level() < Level{3}) {  // as in read_fresh()
-    Proposal proposal;
-    proposal.key = shell_.own_key;
-    proposal.command = Tick{};
-    Pending pending;
-    pending.done = [passed](const Answer& tick) { passed(tick.index ? Errc::ok : tick.code); };
-    return proposals_.propose(now, std::move(proposal), std::move(pending));
-  }
   if (barriers_.size() >= deferred_max) return passed(Errc::busy);
   fresh_.emplace(++last_number_, Fresh{{}, now.boot, {}, {}});
   barriers_.emplace(last_number_, Barrier{std::move(passed), now.boot, {}});
@@ -155,37 +141,6 @@ void Reads::serve(Now now, const replica::ReadState& state) {
     reset_foreign_cursor(state.index, std::get<Subscribe>(wish.what));
   }
   serve_(now, std::move(wish));
-}
-
-/// Once this entry is applied here, so is every write that was acknowledged before it.
-void Reads::propose_barrier(Now now, Wish wish) {
-  Proposal proposal;
-  proposal.key = shell_.own_key;
-  proposal.command = Tick{};
-  Pending pending;
-  pending.connection = wish.connection;
-  pending.barrier = std::move(wish.what);
-  pending.key = wish.key;
-  proposals_.propose(now, std::move(proposal), std::move(pending));
-}
-
-void Reads::passed(const Pending& barrier, const Answer& answer) {
-  const bool has_passed = static_cast<bool>(answer.index);  // else it is not from apply
-  Wish wish{barrier.connection, barrier.key, *barrier.barrier};
-  if (auto* query = std::get_if<Query>(&wish.what)) {
-    if (!has_passed) {
-      return outbox_.to_client(wish.connection,
-                               QueryReply{query->query, answer.code, {}, true, {}});
-    }
-    query->linearizable = false;
-    query->seen = {};
-  } else {
-    if (!has_passed) {
-      return outbox_.to_client(wish.connection, Complaint{Errc::timeout, "subscribe"});
-    }
-    reset_foreign_cursor(room_.applied(), std::get<Subscribe>(wish.what));
-  }
-  deferred_.push_back({std::move(wish), {}, barrier.since});  // applied() follows at once
 }
 
 void Reads::expire(Now now) {

@@ -10,7 +10,6 @@
 #include <variant>
 #include <vector>
 
-#include "actors/host/base/proposals.hpp"
 #include "actors/host/base/shell.hpp"
 #include "actors/host/cluster/peers.hpp"
 
@@ -31,7 +30,7 @@ class Reads : Part {
   /// proposal.
   using Passed = std::function<void(Errc)>;
 
-  Reads(Shell& shell, const Peers& peers, Proposals& proposals, Serve serve);
+  Reads(Shell& shell, const Peers& peers, Serve serve);
 
   /// Waits until `seen` is applied here.
   void defer(Now now, Wish wish, LogIndex seen);
@@ -41,8 +40,6 @@ class Reads : Part {
   void read_fresh(Now now, Wish wish);
   /// The same for a part of this node. `passed` is called once.
   void await_commit(Now now, Passed passed);
-  /// By a log entry, for a leader of an older release.
-  void passed(const Pending& barrier, const Answer& answer);
 
   /// After each batch of inputs: asks the leader for its commit index.
   void ask_leader(Now now);
@@ -76,12 +73,10 @@ class Reads : Part {
     LogIndex index;  ///< the leader's answer; 0: none yet
   };
   void refuse_as_busy(Now now, const Wish& wish);
-  void propose_barrier(Now now, Wish wish);
   void end_barriers(Errc code, const std::function<bool(const Barrier&)>& is_over);
   void pass_barriers();
 
   const Peers& peers_;
-  Proposals& proposals_;
   Serve serve_;
   std::vector<Deferred> deferred_;
   std::map<std::uint64_t, Fresh> fresh_;                                  ///< by number

@@ -1,6 +1,5 @@
 #include "actors/host/clients/reopening.hpp"
 
-#include "actors/core/room/rules/levels.hpp"
 #include "actors/core/room/state/blank.hpp"
 #include "messages/types/base/limits.hpp"
 
@@ -28,11 +27,8 @@ ExamId exam_to_reopen(const room::State& state, const Command& command) {
 bool Reopening::brings_record(Proposal& proposal, Pending& pending) {
   const std::string* record = record_field(proposal.command);
   if (!record) return false;
-  const bool is_link = std::holds_alternative<LinkOrder>(proposal.command);
-  if (is_link && !room::levels::awaits_written_order(room_.level())) return false;
-  if (auto* finding = std::get_if<AddFinding>(&proposal.command)) {
-    if (!room::levels::compares_identities(room_.level()) || finding->finding.empty()) return false;
-  }
+  const auto* finding = std::get_if<AddFinding>(&proposal.command);
+  if (finding && finding->finding.empty()) return false;
   const ExamId exam = exam_to_reopen(room_.state(), proposal.command);
   const room::OrderRecord* order = room_.state().orders().find(exam);
   const room::Session* session = room_.state().sessions().find(proposal.session);

@@ -69,9 +69,7 @@ std::vector<FileReport> StoreAndForward::reports() const {
   return written;
 }
 
-bool StoreAndForward::can_forward() const {
-  return replica_.leader() && may_keep() && !shell_.clock.is_guess();
-}
+bool StoreAndForward::can_forward() const { return replica_.leader() && !shell_.clock.is_guess(); }
 
 bool StoreAndForward::is_forwarding_signature_of(PersonId reader) const {
   return can_forward() && std::ranges::any_of(stored_.all(), [&](const FileReport& stored) {
@@ -120,7 +118,6 @@ std::optional<FileReport> StoreAndForward::report_in(Now now, const Pending& pen
 }
 
 void StoreAndForward::keep(Now now, bool is_idle) {
-  if (!may_keep()) return;
   const std::size_t before = stored_.all().size();
   std::vector<Pending*> unforwarded;
   for (auto& [correlation, pending] : proposals_.all()) {

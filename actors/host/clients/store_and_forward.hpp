@@ -54,8 +54,6 @@ class StoreAndForward : Part {
         local_(std::move(local)),
         stored_(settings_.kept_mark) {}
 
-  /// Below that level the room cannot accept a forwarded report.
-  bool may_keep() const { return room_.level() >= Level{3}; }
   /// The reports that are synced, and not yet in the room.
   std::vector<FileReport> reports() const;
   /// Whether a final report of this reader is stored here, and can go to a leader now.

@@ -11,22 +11,20 @@ namespace {
 /// When all buffers are in use, an upload that has been idle for this long gives way to a new one.
 constexpr Millis upload_evictable_after = 10_s;
 
-Errc upload_refusal(const Directory& directory, Level level, const Key* key,
-                    const UploadPart& part) {
+Errc upload_refusal(const Directory& directory, const Key* key, const UploadPart& part) {
   if (!key) return Errc::unknown_key;
   const Person* owner = directory.person(key->person);
   if (!owner || !owner->roles.contains(Role::administrator)) return Errc::unauthorised;
-  if (level < large_directory_level) return Errc::level_too_low;
   if (part.size > limits::upload_bytes) return Errc::too_large;
   return part.offset + part.bytes.size() > part.size ? Errc::bad_value : Errc::ok;
 }
 
 }  // namespace
 
-Uploads::Outcome Uploads::take(BootTime now, const Directory& directory, Level level,
-                               const Key* key, const UploadPart& part) {
+Uploads::Outcome Uploads::take(BootTime now, const Directory& directory, const Key* key,
+                               const UploadPart& part) {
   const auto refused = [&](Errc code) { return Outcome{{part.upload, code, 0}, std::nullopt}; };
-  if (const Errc code = upload_refusal(directory, level, key, part); code != Errc::ok) {
+  if (const Errc code = upload_refusal(directory, key, part); code != Errc::ok) {
     return refused(code);
   }
   Buffer* buffer = buffer_for(now, key->id, part);

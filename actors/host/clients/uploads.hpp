@@ -23,8 +23,7 @@ class Uploads {
     std::optional<ClientRequest> request;  ///< the frame is complete: handle this
   };
   /// @param key The sender's, in `directory`; nullptr if it is not valid.
-  Outcome take(BootTime now, const Directory& directory, Level level, const Key* key,
-               const UploadPart& part);
+  Outcome take(BootTime now, const Directory& directory, const Key* key, const UploadPart& part);
   void expire(BootTime now);
 
  private:

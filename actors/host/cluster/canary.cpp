@@ -4,7 +4,6 @@
 #include <chrono>
 #include <utility>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {
@@ -33,7 +32,7 @@ const Establishment* Canary::hospital() const {
 
 void Canary::work(Now now) {
   if (!due_) due_ = now.boot + settling;
-  if (now.boot < due_ || !room::levels::knows_canaries(room_.level())) return;
+  if (now.boot < due_) return;
   due_ = now.boot + between;
   if (const Establishment* from = hospital()) send(now, *from);
 }

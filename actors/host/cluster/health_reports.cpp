@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "actors/core/views/health.hpp"
 #include "messages/workflow/expiries.hpp"
 #include "messages/workflow/problems.hpp"
@@ -94,13 +93,9 @@ Result<void> HealthReports::report(Now now, KeyId key, Set<Role> roles, Findings
 
 /// A proposal that is lost or held back is made again at a later report.
 void HealthReports::store(Now now, const MemoKey& key, const Findings& findings) {
-  const bool is_shared = !settings_.local_room && is_in_service_;
-  if (!is_shared || !room::levels::keeps_health_reports(room_.level())) return;
+  if (settings_.local_room || !is_in_service_) return;
   const Memo* stored = room_.state().memos().find(key);
-  const bool has_dates = room::levels::dates_findings(room_.level());
-  Findings shared = findings;  // to an older node, every finding is a problem
-  if (!has_dates) std::erase_if(shared, presentation::is_valid_certificate);
-  const std::string text = views::health_text(shared, has_dates);
+  const std::string text = views::health_text(findings, true);
   if (text == (stored ? stored->text : "") || now.boot < next_proposal_[key]) return;
   next_proposal_[key] = now.boot + 2_s;
   propose_(now, Remember{key, {}, text}, [](const Answer&) {});

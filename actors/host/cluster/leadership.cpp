@@ -2,9 +2,6 @@
 
 #include <algorithm>
 
-#include "actors/core/room/rules/levels.hpp"
-#include "messages/codec/directory_codec.hpp"
-#include "messages/types/base/limits.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
 
@@ -51,7 +48,6 @@ void Leadership::work(Now now) {
 
 void Leadership::begin(Now now) {
   shell_.leads = true;
-  level_proposed_ = {};
   out_of_service_since_.clear();
   failpoint(Failpoint::leading_begun);
   tick_proposed_ = false;
@@ -86,17 +82,24 @@ void Leadership::housekeep(Now now) {
   if (!shell_.leads) return;
   watch_sites(now);
   extend_calendars(now);
-  if (room_.directory().version > 0) raise_level(now);
-  if (room_.directory().version == 1) found_rest(now);
 }
 
 /// Founds the federation from the directory file once every voter is present. Two nodes that lost
-/// their data thus cannot found a second federation beside a third that kept it (D16).
+/// their data thus cannot found a second federation beside a third that kept it (D16). The
+/// level is set first, so that the directory is applied under today's rules.
 void Leadership::found(Now now) {
   if (room_.directory().version > 0 || settings_.founding.keys.empty()) return;
   if (proposals_.is_founding()) return;
   if (!orders_.missing_voters().empty() || now.boot < found_at_) return;
   if (!timekeeping_.settle(now)) return;
+  if (peers_.common_level(now) < settings_.founding_level) {
+    found_at_ = now.boot + 10_s;
+    return telemetry::log_error("directory_refused",
+                                {{"code", errc_name(Errc::level_too_low)},
+                                 {"why", "a founding node runs an older release: upgrade it"}});
+  }
+  if (room_.level() < settings_.founding_level)
+    return proposals_.propose_own(now, SetLevel{settings_.founding_level});
   found_at_ = now.boot + 1_s;
   Directory founding = settings_.founding;
   founding.version = 1;
@@ -104,41 +107,7 @@ void Leadership::found(Now now) {
     telemetry::log_error("calendars_not_expanded", {{"why", done.error().what}});
     return;
   }
-  const bool is_large = codec::encode_directory(founding).size() > limits::directory_frame_bytes;
-  std::string feature = is_large ? "a directory above 256 KiB" : level_9_feature(founding);
-  const Level needed = needs_level_11(founding)   ? Level{11}
-                       : needs_level_10(founding) ? Level{10}
-                                                  : Level{9};
-  if (needed > Level{9}) feature = "a protocol's injection";
-  if (needed > Level{10}) feature = "procedure_codes";
-  if (!feature.empty() && peers_.common_level(now) < needed) {
-    found_at_ = now.boot + 10_s;
-    telemetry::log_error("directory_refused",
-                         {{"code", errc_name(Errc::level_too_low)},
-                          {"why", feature + " needs level " + std::to_string(needed.value) +
-                                      ", because older nodes cannot "
-                                      "decode it: upgrade every founding node"}});
-    return;
-  }
-  const Bits128 secret = needs_level_9(founding) ? settings_.patient_secret : Bits128{};
-  proposals_.propose_own(now, ApplyDirectory{std::move(founding), false, secret});
-}
-
-/// Unless its directory needs level 9, a federation starts at level 1, which ignores keys' dates
-/// and hospitals' viewers. They are applied once the level permits, unless the directory has
-/// changed since.
-void Leadership::found_rest(Now now) {
-  if (!room::levels::keeps_dates_and_viewers(room_.level()) || now.boot < found_at_) return;
-  found_at_ = now.boot + 1_min;  // whatever the outcome
-  Directory whole = settings_.founding, begun = whole;
-  if (!drop_dates_and_viewers(begun)) return;
-  begun.version = 1;
-  begun.calendars = room_.directory().calendars;  // which were expanded
-  if (begun != room_.directory()) return;
-  whole.version = 2;
-  if (!expand(whole, shell_.utc(now))) return;
-  telemetry::log_info("founding_completed", {{"version", whole.version}});
-  proposals_.propose_own(now, ApplyDirectory{std::move(whole)});
+  proposals_.propose_own(now, ApplyDirectory{std::move(founding), false, settings_.patient_secret});
 }
 
 void Leadership::log_missing_founders(Now now) {
@@ -180,24 +149,6 @@ void Leadership::extend_calendars(Now now) {
   }
   telemetry::log_info("calendars_extended", {{"horizon_ms", longer.horizon()->value}});
   proposals_.propose_own(now, ApplyDirectory{std::move(longer)});
-}
-
-void Leadership::raise_level(Now now) {
-  // A local room keeps the level that it was opened at, so that every centre can read its export.
-  if (settings_.local_room) return;
-  Level common = level_max;
-  for (const Member& m : replica_.members()) {
-    if (m.site == settings_.self) continue;
-    const PeerView* peer = peers_.find(m.site);
-    const bool is_known = peer && peer->level_received_at &&
-                          now.boot - peer->level_received_at < settings_.site_unreachable;
-    common = is_known ? std::min(common, peer->level) : room_.level();
-    if (common <= room_.level()) return;
-  }
-  if (common <= std::max(room_.level(), level_proposed_)) return;
-  level_proposed_ = common;
-  telemetry::log_info("level_raised", {{"from", room_.level()}, {"to", common}});
-  proposals_.propose_own(now, SetLevel{common});
 }
 
 /// A centre that is heard but stays out of service cannot serve its readers either.

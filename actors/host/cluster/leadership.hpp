@@ -1,5 +1,5 @@
 // The leader's duties: it founds the federation, fires deadlines, records lost centres in the room,
-// raises the level, and extends the calendars.
+// and extends the calendars.
 #pragma once
 
 #include <map>
@@ -32,8 +32,6 @@ class Leadership : Part {
   void ticked() { tick_proposed_ = false; }
   /// A reader must not lose an offer while it could not be accepted (D8).
   void restart_offers(Now now);
-  /// Waits until every member, learners too, supports the level: any other would have to stop.
-  void raise_level(Now now);
   /// Logs the founding voters that are missing, when they change and once a minute.
   void log_missing_founders(Now now);
   /// The calendars may not cover the corrected date.
@@ -45,7 +43,6 @@ class Leadership : Part {
   void begin(Now now);
   void end();
   void found(Now now);
-  void found_rest(Now now);
   void extend_calendars(Now now);
   void watch_sites(Now now);
   bool is_lost(Now now, SiteId site, const PeerView& peer, bool was_lost);
@@ -59,7 +56,6 @@ class Leadership : Part {
   Timekeeping& timekeeping_;
   BootTime found_at_, extend_calendars_at_;  ///< the earliest next attempts
   bool tick_proposed_ = false;
-  Level level_proposed_;
   std::vector<SiteId> awaited_;  ///< founding voters, as last logged
   BootTime awaited_at_;
   std::map<SiteId, BootTime> out_of_service_since_;  ///< of centres that are still heard

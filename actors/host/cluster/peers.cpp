@@ -86,7 +86,7 @@ const SiteId* Peers::next_after(SiteId site) const {
   return at == all_.end() ? nullptr : &at->first;
 }
 
-bool Peers::is_level_with_leader() const {
+bool Peers::is_caught_up() const {
   if (shell_.leads) return true;
   const auto leader = all_.find(replica_.leader());
   if (leader == all_.end() || !leader->second.status) return false;
@@ -115,7 +115,7 @@ void Peers::follow(Now now) {
         site.membership == Membership::learner || site.membership == Membership::voter;
     if (ordered_in && !settings_.local_room) wanted.insert(site.id);
   }
-  has_caught_up_ = has_caught_up_ || is_level_with_leader();
+  has_caught_up_ = has_caught_up_ || is_caught_up();
   if (!has_caught_up_) {
     for (const Member& m : settings_.raft.members) {
       const Site* site = room_.directory().site(m.site);
@@ -191,6 +191,19 @@ void Peers::begin_life(Now now, PeerView& peer, std::uint16_t generation) {
   memory_due_ = true;
 }
 
+/// It could not apply this node's entries.
+Errc Peers::refuse_older(PeerView& peer, const codec::PeerHeader& header) {
+  if (std::exchange(peer.older_boot, header.boot) == header.boot) return Errc::level_too_low;
+  telemetry::log_error(
+      "peer_too_old",
+      {{"peer", header.site},
+       {"level", header.level},
+       {"advice",
+        "install this release on that centre; from a release before 0.4.0, the service stops until "
+        "a majority of the voters has it: see ops/docs/runbook-upgrade.md"}});
+  return Errc::level_too_low;
+}
+
 /// It is refused for good: nobody knows whom it voted for.
 Errc Peers::refuse_for_good(PeerView& peer, const codec::PeerHeader& header) {
   telemetry::log_error("peer_forgot", {{"peer", header.site},
@@ -227,7 +240,7 @@ void Peers::note_reception(PeerView& peer, const codec::PeerFrame& frame) {
   };
   const bool is_receiving =
       frame.status && (frame.status->hears_you || !frame.status->reaches.empty());
-  const bool is_opaque = frame.header.transport == 0 || frame.relayed || frame.piece;
+  const bool is_opaque = frame.relayed || frame.piece;
   if (is_receiving || is_opaque || !std::ranges::all_of(frame.raft, is_pre_vote))
     peer.displaced.reset();
 }
@@ -337,7 +350,7 @@ Errc Peers::admit(Now now, PeerView& peer, const codec::PeerHeader& header) {
     if (const Errc code = meet(now, peer, header, theirs); code != Errc::ok) return code;
   }
   if (header.version != protocol_version) return Errc::wrong_version;
-  if (header.level < room_.level()) return Errc::level_too_low;  // it could not apply our entries
+  if (header.level < std::max(room_.level(), level_min)) return refuse_older(peer, header);
   if (const Errc code = recognise(now, peer, header); code != Errc::ok) return code;
   if (peer.foreign && now.boot - peer.foreign_seen_at >= foreign_shown) {
     peer.foreign = false;

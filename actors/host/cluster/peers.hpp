@@ -36,6 +36,7 @@ struct PeerView {
   Bits128 before;         ///< its instance before that generation
   BootTime life_began;    ///< when this node learnt of that generation
   InstanceId stranger;    ///< an instance of another generation, already logged
+  BootCount older_boot;   ///< a start with a release that is too old, already logged
   /// The memory before the latest start, until the new process shows that it receives frames.
   std::optional<PeerMemory> displaced;
   std::uint64_t newest_run = 0;  ///< of that start
@@ -66,6 +67,8 @@ class Peers : Part {
   /// Once a second.
   void watch_leader(Now now);
 
+  /// This node leads, or has applied what its leader last reported as committed.
+  bool is_caught_up() const;
   /// Updates the set of peers from the members and the directory.
   void follow(Now now);
   /// The members have changed since follow().
@@ -101,12 +104,12 @@ class Peers : Part {
   void add_to(storage::WriteBatch& batch);
 
  private:
-  bool is_level_with_leader() const;
   std::map<SiteId, PeerMemory> memories() const;
   void keep_memories();
   void begin_life(Now now, PeerView& peer, std::uint16_t generation);
   Errc meet(Now now, PeerView& peer, const codec::PeerHeader& header, Generation theirs);
   Errc refuse_for_good(PeerView& peer, const codec::PeerHeader& header);
+  static Errc refuse_older(PeerView& peer, const codec::PeerHeader& header);
   void reinstate(Now now, PeerView& peer, const codec::PeerHeader& header);
   Errc recognise(Now now, PeerView& peer, const codec::PeerHeader& header);
   Errc two_speak(Now now, PeerView& peer, const codec::PeerHeader& header);

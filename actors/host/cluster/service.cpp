@@ -70,7 +70,7 @@ void Service::take_status(Now now, SiteId site) {
   const codec::SiteStatus* status = site == replica_.leader() ? leader_status() : nullptr;
   if (!status || status->halted_at) return;
   const bool commits = status->service_problem == 0 && !status->services.empty();
-  if (!commits && !shell_.links.is_legacy(site)) return;
+  if (!commits) return;
   follow_leader(now);
   add_mark(now, status->commit);
 }
@@ -113,7 +113,7 @@ ServiceProblem Service::examine(Now now) const {
   const BootTime waiting = proposals_.waiting_since();
   const codec::SiteStatus* leader = leader_status();
   const bool is_leader_stuck = leader && leader->service_problem != 0 && !leader->services.empty();
-  const bool commits = is_current && !is_leader_stuck &&
+  const bool commits = is_current && !is_leader_stuck && room_.level() >= level_min &&
                        (!waiting || now.boot - waiting <= delay_max()) &&
                        (replica_.is_leader() || reaches_leader(now));
   return commits ? ServiceProblem::none : ServiceProblem::not_committing;
@@ -169,7 +169,7 @@ void Service::note_cut_off(Now now) {
 
 // The other centres.
 
-ServiceProblem Service::examine_peer(Now now, SiteId site, const PeerView& peer) {
+ServiceProblem Service::examine_peer(Now now, const PeerView& peer) const {
   if (actors::is_refused(peer)) return ServiceProblem::quarantined;
   // Not last_contact, which a new leader resets.
   const bool is_in_contact =
@@ -179,35 +179,15 @@ ServiceProblem Service::examine_peer(Now now, SiteId site, const PeerView& peer)
     return ServiceProblem::unreachable;
   }
   if (peer.status->halted_at) return ServiceProblem::halted;
-  if (shell_.links.is_legacy(site)) return examine_legacy_peer(now, site, *peer.status);
   return problem_numbered(peer.status->service_problem);
-}
-
-/// A node of an older release does not judge itself.
-ServiceProblem Service::examine_legacy_peer(Now now, SiteId site, const codec::SiteStatus& status) {
-  if (!status.applied || room_.directory().version == 0) return ServiceProblem::not_founded;
-  if (!replica_.leader() && problem_ != ServiceProblem::none) return ServiceProblem::no_leader;
-  for (const replica::Progress& peer : replica_.peers()) {
-    const bool answers = now.boot - peer.contact <= settings_.site_unreachable * 2;
-    if (replica_.is_leader() && peer.member.site == site && !answers) {
-      return ServiceProblem::no_leader;
-    }
-  }
-  Mark& mark = legacy_marks_[site];
-  if (status.applied >= mark.index) mark = {now.boot, replica_.commit()};
-  return now.boot - mark.at > delay_max() ? ServiceProblem::not_committing : ServiceProblem::none;
 }
 
 /// @return true: the findings differ from the last ones.
 bool Service::examine_peers(Now now) {
-  const bool is_led_by_legacy = shell_.links.is_legacy(replica_.leader());
   std::vector<codec::SiteService> found;
   for (const auto& [site, peer] : peers_.all()) {
     if (found.size() == limits::sites_count) break;
-    ServiceProblem problem = examine_peer(now, site, peer);
-    // Such a leader reports the centres that it does not hear only through the log.
-    const bool is_lost = is_led_by_legacy && !room_.state().is_reachable(site);
-    if (problem == ServiceProblem::none && is_lost) problem = ServiceProblem::unreachable;
+    const ServiceProblem problem = examine_peer(now, peer);
     SiteId via = peer.status ? peer.status->via : SiteId{};
     if (!via && replica_.is_leader()) via = shell_.links.relay_to(site);
     if (problem == ServiceProblem::unreachable) via = {};

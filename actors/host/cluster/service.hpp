@@ -10,7 +10,6 @@
 #pragma once
 
 #include <deque>
-#include <map>
 #include <vector>
 
 #include "actors/host/base/halting.hpp"
@@ -65,8 +64,7 @@ class Service : Part {
   ServiceProblem examine(Now now) const;
   bool reaches_leader(Now now) const;
   bool has_sound_quorum_elsewhere() const;
-  ServiceProblem examine_peer(Now now, SiteId site, const PeerView& peer);
-  ServiceProblem examine_legacy_peer(Now now, SiteId site, const codec::SiteStatus& status);
+  ServiceProblem examine_peer(Now now, const PeerView& peer) const;
   bool examine_peers(Now now);
   void probe_stalled_disk(Now now);
   void note_cut_off(Now now);
@@ -94,7 +92,6 @@ class Service : Part {
 
   std::vector<codec::SiteService> findings_;  ///< this node's own, about its peers
   bool are_findings_old_ = true;
-  std::map<SiteId, Mark> legacy_marks_;  ///< what each peer of an older release must apply next
 };
 
 }  // namespace vigie::actors

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "messages/types/node/date_range.hpp"
 #include "ops/telemetry/log.hpp"
 
@@ -87,7 +86,7 @@ void Timekeeping::work(Now now, bool is_in_service) {
   if (leader != peers_.all().end() && counted_by(leader->second, now)) {
     clock.set(counted_by(leader->second, now), now);
   }
-  if (is_in_service) clock.trust_log();  // a leader of an older release does not send its time
+  if (is_in_service) clock.trust_log();
   clock.guess(room_.state().fed(now.utc), now);
 
   const ClockReadings clocks = readings(now);
@@ -147,9 +146,6 @@ ClockCorrection Timekeeping::correction(Now now, UtcTime since) const {
 
 Result<void> Timekeeping::correct(Now now, const ClockCorrection& correction,
                                   UtcTime witness) const {
-  if (!room::levels::steps_clock(room_.level())) {
-    return Error{Errc::level_too_low, "upgrade every centre first: a correction needs level 10"};
-  }
   if (!readings(now).is_decided()) {
     return Error{Errc::wrong_state, "the centres' clocks disagree: set them first"};
   }

@@ -28,7 +28,7 @@ void keep_most_urgent(ListedExams& exams, std::size_t count) {
   exams.resize(std::min(exams.size(), count));
 }
 
-/// 0 if the unacknowledged change is not one of side. Below level 10 only the notes can tell.
+/// 0 if the unacknowledged change is not one of side. A change from below level 10 has only a note.
 FedTime side_changed_at(const Exam& exam) {
   FedTime at;
   for (const Note& note : exam.notes) {
@@ -131,7 +131,7 @@ codec::LocalSummary own_local_summary(const Shell& shell) {
 
 const codec::LocalSummary* local_summary_of(const PeerView& peer, Now now) {
   const bool is_recent = peer.status && now.boot - peer.status_at <= summary_age_max;
-  return is_recent && peer.level >= Level{10} ? &peer.status->local : nullptr;
+  return is_recent ? &peer.status->local : nullptr;
 }
 
 std::vector<Outstanding> outstanding(const NodeView& node, Now now) {

@@ -57,7 +57,7 @@ void add_slowed_senders(const NodeView& node, Now now, replies::Incidents& incid
   }
 }
 
-/// The room lacks this node's latest findings, and all of them below level 11.
+/// The room lacks this node's latest findings.
 void add_findings(const NodeView& node, const views::View& view, replies::Incidents& incidents) {
   incidents.findings = views::health_findings(view, node.shell.settings.self);
   for (const replies::HealthFinding& own : node.health.own_findings()) {

@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {
@@ -16,7 +15,7 @@ void Expiry::work(Now now) {
   const std::uint32_t days = directory().rules.keep_closed;
   const bool is_due = days != keep_days_ || now.boot >= next_at_;
   if (!shell_.leads || days == 0 || !is_due || is_scanning_ || !archives_.is_complete()) return;
-  if (!room::levels::forgets(room_.level()) || !timekeeping_.allows_expiry(now)) return;
+  if (!timekeeping_.allows_expiry(now)) return;
   keep_days_ = days;
   next_at_ = now.boot + expiry_retry;
   ExpiryScan scan;

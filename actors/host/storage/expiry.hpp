@@ -1,6 +1,6 @@
 // The retention period (the rule `keep_closed`). Once a day the leader finds the index up to which
-// every archived exam has outlived it, and proposes to forget those. Without a period, or below
-// level 9, it does nothing.
+// every archived exam has outlived it, and proposes to forget those. Without a period, it
+// does nothing.
 #pragma once
 
 #include <cstdint>

@@ -28,13 +28,11 @@ struct DeliveryJob {
   std::string feed;    ///< the recipient: a feed's name
   std::string author;  ///< name of the signer, and his RPPS number
   std::string author_rpps;
-  LogIndex index;             ///< 0: it is in no ledger
-  bool has_dated_id = false;  ///< levels::dates_message_ids()
+  LogIndex index;  ///< 0: it is in no ledger
   bool has_exam_in_id = false;
   TimeScale dates = {};
   PartyIdentity hospital = {};  ///< as it was when the report was signed
   std::string protocol_name = {};
-  bool is_ordered_by_room = false;  ///< levels::delivers_every_message()
   /// No other centre, and no earlier run of this node, can have sent a later message.
   bool is_sole_sender = false;
 };

@@ -484,10 +484,6 @@ inline bool is_report(const Command& command) {
          std::holds_alternative<ReviseReport>(command);
 }
 
-/// For the entry node: apply() ignores a field of level 9 below that level, as older nodes do.
-/// @errors level_too_low, with the remedy: `command` has a field of a higher level.
-Result<void> check_level(const Command& command, Level level);
-
 /// The exam that `command` is about; 0: none.
 ExamId exam_of(const Command& command);
 /// Of a report; 0: it is none.

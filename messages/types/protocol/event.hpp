@@ -58,7 +58,7 @@ struct ExamCard {
   Purpose purpose = Purpose::none;
   Side side = Side::none;
   std::string instructions;
-  std::uint32_t revision = 0;  ///< Stops::revision(); 0 from an older node
+  std::uint32_t revision = 0;  ///< Stops::revision()
   Concerns unacked = {};
   bool in_progress = false;             ///< the scan has not ended, so images may be missing
   VitalCue vital_cue = VitalCue::none;  ///< pending_cue()

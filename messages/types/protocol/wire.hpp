@@ -186,7 +186,7 @@ struct Welcome {
   bool concentrator = false;
   std::vector<CentreKeys> centres = {};  ///< all of the directory
   Role key_role = Role::none;            ///< to which the client's key is limited
-  UtcTime key_until = {};                ///< when that key ends; 0: never, or an older node
+  UtcTime key_until = {};                ///< when that key ends; 0: never
   Level node_level = level_max;          ///< the highest that the node supports; 0: 8 or below
   std::uint64_t room = 0;                ///< of this connection, as in Hello
   bool operator==(const Welcome&) const = default;

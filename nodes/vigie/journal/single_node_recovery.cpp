@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "actors/core/replica/members.hpp"
-#include "actors/core/room/rules/levels.hpp"
 #include "messages/codec/proposal_codec.hpp"
 #include "messages/types/node/site_change.hpp"
 #include "messages/types/protocol/command.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -57,10 +57,8 @@ Result<storage::WriteBatch> SingleNodeRecovery::go_on(Generation newest_known,
   batch.generation = Generation{number << 24 | (random_bits & 0xffffffu)};
   batch.hard = HardState{term_, self_};
   // The node would raise the level by itself as soon as it is the only member.
-  static_assert(room::levels::accepts_survivor_recovery(room::levels::of_skipped_numbers));
-  if (room_.level() < room::levels::of_skipped_numbers) {
-    if (auto appended = append_command(SetLevel{room::levels::of_skipped_numbers}); !appended)
-      return appended.error();
+  if (room_.level() < level_min) {
+    if (auto appended = append_command(SetLevel{level_min}); !appended) return appended.error();
   }
   if (auto skipped = skip_exam_numbers(now); !skipped) return skipped.error();
   if (key) {

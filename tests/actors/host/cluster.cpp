@@ -23,19 +23,6 @@ PublicKey bytes_of(std::uint8_t number) {
   return key;
 }
 
-void drop_new_fields(codec::PeerFrame& frame) {
-  frame.header.transport = 0;
-  frame.flow.reset();
-  frame.piece.reset();
-  frame.relayed.reset();
-  frame.proposal_checksums.clear();
-  if (!frame.status) return;
-  frame.status->service_problem = 0;
-  frame.status->via = {};
-  frame.status->reaches.clear();
-  frame.status->services.clear();
-}
-
 }  // namespace
 
 PublicKey key_of(PersonId id) { return bytes_of(static_cast<std::uint8_t>(100 + id.value)); }
@@ -135,6 +122,7 @@ void Node::open() {
     hospital.recipients.insert(hospital.recipients.end(), more.begin(), more.end());
   }
   if (cluster_.options.change_founding) cluster_.options.change_founding(s.founding);
+  s.founding_level = cluster_.options.founding_level;
   s.expand_calendars = cluster_.options.expand_calendars;
   Directory checked = s.founding;
   ASSERT_TRUE(checked.normalise()) << checked.normalise().error().what;
@@ -406,6 +394,27 @@ BootTime Cluster::next_moment() const {
   return std::max(next, now_ + 1_ms);
 }
 
+/// The receiver gets a piece that it confirms but cannot decode. @return The completed transfer.
+std::optional<codec::PeerFrame> Cluster::intercept_piece(SiteId from, SiteId to,
+                                                         codec::PeerFrame& frame) {
+  if (!frame.piece || !(whole_transfers.contains(from) || whole_transfers.contains(to))) return {};
+  const transport::Piece piece = *std::exchange(frame.piece, std::nullopt);
+  codec::PeerFrame spoiled;
+  spoiled.header = frame.header;
+  spoiled.flow = std::exchange(frame.flow, std::nullopt);
+  spoiled.piece = piece;
+  std::ranges::fill(spoiled.piece->bytes, '\xff');
+  deliver_frame(to, from, std::move(spoiled));
+  std::string& bytes = transfers_[{from, to, piece.lane}];
+  if (piece.at.offset > bytes.size()) return {};
+  bytes.replace(piece.at.offset, std::string::npos, piece.bytes);
+  if (bytes.size() != piece.size) return {};
+  auto whole = codec::decode_transfer(bytes);
+  if (!whole) return {};
+  whole->header = frame.header;
+  return std::move(*whole);
+}
+
 void Cluster::step() {
   now_ = next_moment();
   std::erase_if(frozen_, [&](const auto& f) { return f.second <= now_; });
@@ -421,9 +430,14 @@ void Cluster::step() {
     if (blocked_.contains({frame.from, to})) continue;
     auto decoded = codec::decode_peer(frame.bytes);
     ASSERT_TRUE(decoded) << decoded.error().what;
-    if (old_release.contains(frame.from) || old_release.contains(to)) drop_new_fields(*decoded);
-    if (on_delivery) on_delivery(frame.from, to, *decoded);
-    deliver_frame(to, frame.from, std::move(*decoded));
+    const auto deliver = [&](codec::PeerFrame& one) {
+      if (!at(to).is_up()) return;
+      if (on_delivery) on_delivery(frame.from, to, one);
+      deliver_frame(to, frame.from, std::move(one));
+    };
+    auto whole = intercept_piece(frame.from, to, *decoded);
+    deliver(*decoded);
+    if (whole) deliver(*whole);
   }
   bool more = true;
   while (more) {

@@ -14,6 +14,7 @@
 #include <random>
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -63,6 +64,7 @@ struct Options {
   std::function<void(Directory&)> change_founding = {};
   bool is_overseas = false;                      ///< the timing profile; else that of a LAN
   std::optional<LocalTiming> local_timing = {};  ///< without it no centre works alone
+  Level founding_level = level_max;
 };
 
 class Cluster;
@@ -245,8 +247,8 @@ class Cluster {
   std::vector<Heard> all_heard;
   Millis utc_error;                     ///< of every machine's wall clock
   std::string machine_boot = "boot 1";  ///< identity of the machines' run, for nodes that start
-  /// Frames to and from these lose what nodes without a transport neither send nor understand.
-  std::set<SiteId> old_release;
+  /// on_delivery sees each transfer to or from these as one frame, and not as pieces.
+  std::set<SiteId> whole_transfers;
   /// Voters that the site file of a node that starts lists beside the three founders.
   std::vector<SiteId> also_listed;
   /// May change what is about to be handed to a node.
@@ -272,6 +274,7 @@ class Cluster {
   };
   BootTime arrival(SiteId from, SiteId to, std::size_t bytes);
   void step();
+  std::optional<codec::PeerFrame> intercept_piece(SiteId from, SiteId to, codec::PeerFrame& frame);
   BootTime next_moment() const;
   bool connected(SiteId a, SiteId b) const { return !cut_.contains(a) && !cut_.contains(b); }
   void link(SiteId a, SiteId b, bool up);
@@ -280,6 +283,7 @@ class Cluster {
   std::vector<SiteId> sites_{lyon, bordeaux, marseille};
   std::map<SiteId, std::unique_ptr<Node>> nodes_;
   std::multimap<BootTime, Frame> under_way_;
+  std::map<std::tuple<SiteId, SiteId, transport::Lane>, std::string> transfers_;
   std::set<SiteId> cut_;
   std::set<std::pair<SiteId, SiteId>> blocked_;
   SlowLine slow_line_;

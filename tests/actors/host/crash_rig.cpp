@@ -182,7 +182,7 @@ void CrashRun::be_away() {
   run(2500_ms);
   const SiteId back = away_;
   bool cut_short = true;
-  cluster_->old_release = {back};  // so that chunks travel whole, and can be taken out
+  cluster_->whole_transfers = {back};  // so that chunks travel whole, and can be taken out
   cluster_->on_delivery = [&](SiteId, SiteId to, codec::PeerFrame& frame) {
     if (!cut_short || to != back) return;
     std::erase_if(frame.raft, [](const replica::Message& m) {
@@ -202,7 +202,7 @@ void CrashRun::be_away() {
   cut_short = false;
   run(3_s);
   cluster_->on_delivery = nullptr;
-  cluster_->old_release.clear();
+  cluster_->whole_transfers.clear();
 }
 
 void CrashRun::begin_anew() {

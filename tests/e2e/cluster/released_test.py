@@ -32,6 +32,7 @@ KEYS = {"backup.key": 1, "lyon/node.key": 2, "bordeaux/node.key": 3, "marseille/
         "lyon/board-node.key": 5, "keys/401-chef-de-garde.key": 6, "keys/408-auditeur.key": 7,
         "keys/403-administrateur.key": 9, "reader-101.key": 10}
 TIMEOUT = 60  # seconds; only a hang reaches it
+LEVEL_MIN = 12
 
 
 def z85(data: bytes) -> str:
@@ -181,6 +182,13 @@ class Released(EndToEnd):
         wait_until("the local room and the stored messages to load",
                    lambda: waiting() == [alone["exams"], alone["stored_messages"]], TIMEOUT)
         wait_until("the release's level", lambda: nodes.gauge("vigie_state_level") == level, TIMEOUT)
+        if level < LEVEL_MIN:
+            wait_until("the local room to rise alone",
+                       lambda: f"level_raised from={level} to={LEVEL_MIN}" in nodes.log("lyon"), TIMEOUT)
+            self.assertEqual(nodes.gauge("vigie_state_level"), level, "the shared room needs a quorum")
+        nodes.spawn("bordeaux")
+        wait_until("a quorum to serve", lambda: nodes.is_ready("lyon"), TIMEOUT)
+        self.assertEqual(nodes.gauge("vigie_state_level"), LEVEL_MIN, "Marseille holds back only the newest")
         nodes.serve()
         wait_until("the shared room to take them", lambda: waiting() == [0, 0], TIMEOUT)
         self.assertEqual(nodes.gauge("vigie_local_room_failed_replays_total"), 0)

@@ -59,7 +59,7 @@ class Jobs : public ::testing::Test {
   DeliveryJob last_job() const {
     DeliveryJob out = job_for(exam_, exam_.deliveries.back(), directory_).value();
     out.index = LogIndex{10};
-    out.has_dated_id = out.has_exam_in_id = out.is_ordered_by_room = true;
+    out.has_exam_in_id = true;
     return out;
   }
   std::string last_bytes() const { return report_message(last_job(), feed_).value().bytes; }

@@ -33,7 +33,6 @@ class LedgerTest : public ::testing::Test {
     for (const DeliveryKey& key : owed) {
       auto job = std::make_shared<DeliveryJob>(*job_of(key));
       job->record.notes = notes_;
-      job->is_ordered_by_room = issued_ != LogIndex{};
       job->record.deliveries = {
           {.version = key.version, .recipient = key.recipient, .issued = issued_, .fault = fault_}};
       applied.owed.push_back(std::move(job));
@@ -74,7 +73,7 @@ class LedgerTest : public ::testing::Test {
   Ledger ledger_{here};
   Effects effects_;
   std::vector<Note> notes_;  ///< of every exam
-  LogIndex issued_;          ///< of every row; 0: the room is below level 11
+  LogIndex issued_;          ///< of every row; 0: it is from below level 11
   DeliveryFault fault_ = DeliveryFault::none;
   std::uint64_t index_ = 10;
 };
@@ -284,17 +283,6 @@ TEST_F(LedgerTest, OnlyAFaultWorseThanTheRecordedOneIsReported) {
   sent(first, SendOutcome::unanswered);
   EXPECT_TRUE(effects_.empty());
   sent(first, SendOutcome::refused);
-  EXPECT_TRUE(only<Propose>());
-}
-
-TEST_F(LedgerTest, ARoomBelowLevelElevenGetsNoOutcomeThatItDoesNotKnow) {
-  for (const SendOutcome outcome :
-       {SendOutcome::unanswered, SendOutcome::refused, SendOutcome::refused_after_commit}) {
-    batch({first});
-    sent(first, outcome);
-    EXPECT_TRUE(effects_.empty() ||
-                std::get<Propose>(effects_.back()).result.outcome == DeliveryOutcome::failed);
-  }
   EXPECT_TRUE(only<Propose>());
 }
 

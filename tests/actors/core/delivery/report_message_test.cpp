@@ -60,8 +60,6 @@ TEST(ReportMessage, EachVersionAndRecipientHasItsOwnId) {
 TEST(ReportMessage, AReportSignedAgainAfterARecoveryHasAnotherId) {
   DeliveryJob lost = job(), again = job();
   again.record.reports[0].at = again.record.reports[0].at + 60_s;
-  EXPECT_EQ(report_message(lost, feed())->id, report_message(again, feed())->id) << "level 8";
-  lost.has_dated_id = again.has_dated_id = true;
   EXPECT_NE(report_message(lost, feed())->id, report_message(again, feed())->id);
 }
 

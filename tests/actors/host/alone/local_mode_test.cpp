@@ -61,14 +61,6 @@ TEST(LocalMode, OnlyTheClosingWaitsForUninterruptedService) {
   EXPECT_EQ(mode_at(mode, 61_s, emptied), LocalState::closed);
 }
 
-TEST(LocalMode, ARoomOfLevelNineReturnsOnlyAfterUninterruptedService) {
-  constexpr LocalMode::Facts old{.is_in_service = true, .has_room = true, .can_take_back = false};
-  LocalMode mode({60_s, 30_s}, {});
-  mode.resume();
-  EXPECT_EQ(mode_at(mode, 1_s, old), LocalState::open);
-  EXPECT_EQ(mode_at(mode, 31_s, old), LocalState::returning);
-}
-
 TEST(OrdersInDoubt, ALaterCommitSettlesOnlyWhatWasSentBeforeIt) {
   OrdersInDoubt doubts;
   EXPECT_TRUE(doubts.contains(order("B").key)) << "an earlier process may have sent it";

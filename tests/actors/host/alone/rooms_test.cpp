@@ -98,7 +98,9 @@ struct Island : Cluster {
 constexpr const char* confirming = R"({"confirm":true})";
 
 TEST(Rooms, ALocalRoomKeepsTheLevelThatEveryCentreCanImport) {
-  Cluster c(working_alone(WorksAlone::automatic, 12_h));
+  Options options = working_alone(WorksAlone::automatic, 12_h);
+  options.founding_level = Level{12};
+  Cluster c(options);
   c.on_delivery = [](SiteId, SiteId, codec::PeerFrame& frame) { frame.header.level = Level{12}; };
   c.require([&] { return all_in_service(c) && c.host(marseille).room().level() == Level{12}; },
             30_s);

@@ -11,26 +11,22 @@ namespace {
 TEST(Outbox, MessagesToOneSiteUseAsFewFramesAsPossible) {
   PartRig rig;
   Outbox& outbox = rig.shell.outbox;
-  codec::PeerFrame old_release;  // which is sent no pieces
-  old_release.header.site = bordeaux;
-  rig.shell.links.receive(rig.now.boot, old_release, true);
-  const std::string proposal(limits::peer_frame_bytes / 3, 'x');
-  for (int i = 0; i < 3; ++i) {
-    outbox.to(bordeaux, codec::peer_bytes(proposal)).proposals.push_back(proposal);
-  }
+  constexpr std::size_t count = limits::peer_frame_bytes / 3 / codec::peer_read_bytes;
+  for (int i = 0; i < 3; ++i)
+    outbox.to(bordeaux, count * codec::peer_read_bytes).reads.push_back(1);
   outbox.to(marseille, codec::peer_read_bytes).reads.push_back(7);
   outbox.flush_peers(rig.now.boot, rig);
   ASSERT_EQ(rig.frames.size(), 3u);
-  std::size_t proposals = 0;
+  std::size_t reads = 0;
   for (const auto& [site, bytes] : rig.frames) {
     EXPECT_LE(bytes.size(), limits::peer_frame_bytes);
     const auto frame = codec::decode_peer(bytes);
     ASSERT_TRUE(frame);
     EXPECT_EQ(frame->header.site, lyon);
-    EXPECT_EQ(frame->reads.size(), site == marseille ? 1u : 0u);
-    proposals += frame->proposals.size();
+    EXPECT_EQ(frame->reads.at(0), site == marseille ? 7u : 1u);
+    reads += frame->reads.size();
   }
-  EXPECT_EQ(proposals, 3u);
+  EXPECT_EQ(reads, 4u);
   rig.frames.clear();
   outbox.flush_peers(rig.now.boot, rig);
   EXPECT_TRUE(rig.frames.empty());

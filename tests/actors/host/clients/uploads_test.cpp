@@ -19,7 +19,7 @@ class UploadBuffers : public ::testing::Test {
             frame_.substr(offset, size)};
   }
   Uploads::Outcome take(const UploadPart& sent, PersonId by = room::test::p_admin) {
-    return uploads_.take(now_, directory_, level_, directory_.key(room::test::key_of(by)), sent);
+    return uploads_.take(now_, directory_, directory_.key(room::test::key_of(by)), sent);
   }
 
   Directory directory_ = normalised(room::test::three_centres());
@@ -27,7 +27,6 @@ class UploadBuffers : public ::testing::Test {
       codec::encode_client({ClientRequest{{5}, {1}, {3}, {}, ApplyDirectory{directory_}}});
   Uploads uploads_;
   BootTime now_{1000};
-  Level level_ = large_directory_level;
 };
 
 TEST_F(UploadBuffers, HandOverTheRequestOnceForEachAttempt) {
@@ -42,11 +41,9 @@ TEST_F(UploadBuffers, HandOverTheRequestOnceForEachAttempt) {
   EXPECT_EQ(take(part(0, 0)).request, whole.request);
 }
 
-TEST_F(UploadBuffers, AreOnlyForAdministratorsAtLevelNine) {
+TEST_F(UploadBuffers, AreOnlyForAdministrators) {
   EXPECT_EQ(take(part(0, 0), room::test::p_anne).ack.code, Errc::unauthorised);
   EXPECT_EQ(take(part(0, 0), PersonId{999}).ack.code, Errc::unknown_key);
-  level_ = Level{8};
-  EXPECT_EQ(take(part(0, 0)).ack.code, Errc::level_too_low);
 }
 
 TEST_F(UploadBuffers, RefusePartsThatDoNotFit) {

@@ -1,6 +1,7 @@
 // Centres that are lost, copied or wrong, and what the log must not be harmed by.
 #include <gtest/gtest.h>
 
+#include "actors/core/replica/checksum.hpp"
 #include "messages/codec/proposal_codec.hpp"
 #include "tests/actors/host/stories.hpp"
 
@@ -99,22 +100,6 @@ TEST(Cluster, ANodeThatIsBehindItsClientRefusesNothingForItsOldState) {
     EXPECT_EQ(c.heard<ClientAnswer>(connection)[0].second.answer.code,
               seen > applied ? Errc::no_leader : Errc::bad_value);
   }
-}
-
-TEST(Cluster, TheLevelIsRaisedOnceEveryMemberCanApplyIt) {
-  Cluster c;
-  const SiteId old = marseille;
-  c.on_delivery = [&](SiteId from, SiteId, codec::PeerFrame& frame) {
-    if (from == old) frame.header.level = {1};  // a program of the release before
-  };
-  c.elect();
-  c.run(10_s);
-  EXPECT_EQ(c.host(c.leader()).room().level(), Level{1});
-  c.on_delivery = nullptr;
-  c.require([&] {
-    return c.host(lyon).room().level() == level_max && c.host(old).room().level() == level_max;
-  });
-  EXPECT_TRUE(c.agrees());
 }
 
 /// The leader's log goes on with `payload`, committed, as `to` is told.
@@ -254,7 +239,9 @@ TEST(Cluster, AnEntryThatCannotBeDecodedIsPassedByEveryNode) {
   frame.header.instance = header.memory.instance;
   frame.header.boot = header.memory.boot;
   frame.header.site = door;
-  frame.proposals = {"rubbish", std::string(limits::entry_bytes, 'x')};
+  frame.proposals = {"rubbish", std::string(limits::large_entry_bytes, 'x')};
+  for (const std::string& proposal : frame.proposals)
+    frame.proposal_checksums.push_back(replica::checksum_of(proposal));
   c.deliver_frame(leader, door, frame);
   const auto fine = c.local(leader, one("A"));
   c.require([&] { return !fine->empty(); }, 1_s);

@@ -71,7 +71,7 @@ class LateLeader : public testing::Test {
 TEST_F(LateLeader, IsFollowedThroughOlderConfigurationsAndARestart) {
   ASSERT_NO_FATAL_FAILURE(found({}));
   Cluster& c = *cluster_;
-  c.old_release.insert(newcomer);  // its frames then travel whole, and can be shortened
+  c.whole_transfers.insert(newcomer);  // its frames then travel whole, and can be shortened
   c.on_delivery = [&](SiteId, SiteId to, codec::PeerFrame& frame) {
     for (replica::Message& message : frame.raft) {
       auto* append = std::get_if<replica::Append>(&message.body);
@@ -87,7 +87,7 @@ TEST_F(LateLeader, IsFollowedThroughOlderConfigurationsAndARestart) {
   c.kill(newcomer);
   c.start(newcomer);
   c.on_delivery = {};
-  c.old_release.clear();
+  c.whole_transfers.clear();
   EXPECT_TRUE(follows_lille());
   EXPECT_TRUE(c.agrees());
 }

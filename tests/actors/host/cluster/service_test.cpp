@@ -1,6 +1,7 @@
 // A centre is in service while its own proposals commit, and all centres agree on that.
 #include <gtest/gtest.h>
 
+#include "actors/core/replica/checksum.hpp"
 #include "actors/host/queries/node_view.hpp"
 #include "tests/actors/host/stories.hpp"
 
@@ -87,8 +88,10 @@ TEST_F(InService, ACentreWhoseProposalsCommitOnlyAfterTheirTimeoutIsNot) {
       held.emplace(c_.now().boot + 12_s, proposal);
     frame.proposals.clear();
     frame.proposal_checksums.clear();
-    for (; !held.empty() && held.begin()->first <= c_.now().boot; held.erase(held.begin()))
+    for (; !held.empty() && held.begin()->first <= c_.now().boot; held.erase(held.begin())) {
       frame.proposals.push_back(held.begin()->second);
+      frame.proposal_checksums.push_back(replica::checksum_of(held.begin()->second));
+    }
   };
   c_.local(follower_, one("late"));
   EXPECT_TRUE(becomes_out(follower_, 18_s));
@@ -138,18 +141,6 @@ TEST_F(InService, TwoWipedCentresThatElectEachOtherAreNot) {
 TEST_F(InService, ANewEmptyNodeIsNot) {
   c_.add_machine(nantes);
   EXPECT_FALSE(c_.run_until([&] { return c_.host(nantes).is_in_service(); }, 5_s));
-}
-
-TEST_F(InService, ACentreOfTheReleaseBeforeIsJudgedByTheOthers) {
-  for (const SiteId old : {follower_, leader_}) {
-    c_.old_release = {old};
-    EXPECT_FALSE(c_.run_until([&] { return !all_in_service(c_); }, 20_s));
-  }
-  c_.old_release = {follower_};
-  c_.run(2_s);
-  c_.block(leader_, follower_, true);  // it cannot be sent relayed frames
-  const SiteId third = third_site(leader_, follower_);
-  EXPECT_TRUE(c_.run_until([&] { return !c_.host(third).is_in_service(follower_); }, 7_s));
 }
 
 }  // namespace

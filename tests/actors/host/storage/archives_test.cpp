@@ -249,7 +249,7 @@ struct TwoSnapshots : Absence {
     EXPECT_GE(c.host(later).replica().snapshot().chunks(), 2u);
     EXPECT_LT(c.at(earlier).snapshot_on_disk(), c.at(later).snapshot_on_disk());
     EXPECT_LT(held_at(earlier), held_at(later));
-    c.old_release = {away};  // so that chunks travel whole, and can be taken out below
+    c.whole_transfers = {away};  // so that chunks travel whole, and can be taken out below
     c.on_delivery = [this](SiteId from, SiteId to, codec::PeerFrame& frame) {
       if (frame.archive_wish && from == away) wishes.push_back(*frame.archive_wish);
       if (to != away || from != later) return;
@@ -328,7 +328,7 @@ TEST(Archives, NothingIsFetchedOntoADiskThatHasOnlyItsReserve) {
 
 TEST(Archives, WhatHasAllComeIsMadeUseOfOnADiskThatHasOnlyItsReserve) {
   Absence a;
-  a.c.old_release = {a.away};  // so that chunks travel whole
+  a.c.whole_transfers = {a.away};  // so that chunks travel whole
   a.c.on_delivery = [&](SiteId, SiteId to, codec::PeerFrame& frame) {
     if (to == a.away && frame.archive_chunk && frame.archive_chunk->complete) {
       a.c.at(to).intake = false;

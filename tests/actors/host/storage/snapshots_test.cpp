@@ -91,7 +91,7 @@ TEST_F(UnreadableSnapshot, OfTheLeaderLeavesTheStoredOneInPlace) {
       chunk->bytes = Payload(std::move(bytes));
     }
   };
-  c_.old_release = {behind};  // its chunks travel whole
+  c_.whole_transfers = {behind};  // its chunks travel whole
   c_.start(behind);
   ASSERT_TRUE(c_.run_until([&] { return !c_.at(behind).is_up(); }));
   EXPECT_EQ(c_.at(behind).left_with, exit_begin_anew);

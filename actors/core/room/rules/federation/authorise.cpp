@@ -85,9 +85,9 @@ bool may_send(const State& state, const Person& person, Role role, const Command
 }
 
 Errc authorise(const State& state, const Proposal& proposal, const Session* session) {
-  // The first directory is brought by a node's own file: there is nobody yet who could allow it.
+  // A node brings the first level and directory from its own files: nobody could allow them yet.
   const bool founding =
-      state.directory().version == 0 && holds_any<ApplyDirectory>(proposal.command);
+      state.directory().version == 0 && holds_any<SetLevel, ApplyDirectory>(proposal.command);
   if (founding || founds_local_room(state, proposal.command)) return Errc::ok;
   const Key* key = state.directory().key(proposal.key);
   if (!key || !key->is_good(state.utc())) return Errc::unknown_key;
