@@ -55,6 +55,10 @@ void fields(F&& f, T& x) {
   f(x.patient, x.side, x.modality, x.procedure, x.region, x.doubts, x.unknown.bits,
     x.question_side);
 }
+template <class F, Is<ImagesRead> T>
+void fields(F&& f, T& x) {
+  f(x.count, x.removed);
+}
 template <class F, Is<Basis> T>
 void fields(F&& f, T& x) {
   f(x.is_set, x.is_inferred, x.order, x.images, x.handed_over.bits);
