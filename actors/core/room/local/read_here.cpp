@@ -127,7 +127,8 @@ Refusal check_read_here(const Attempt& ctx, const Exam& exam, bool is_shared) {
   if (is_shared) return {};
   const bool may_take_back = ctx.role != Role::node || levels::takes_moved_back(ctx.level());
   if (!is_moved(exam) || !is_open(exam) || !may_take_back) return done_again(exam);
-  const bool leaves_parent = ctx.is_strict && exam.parent && ctx.role != Role::node;
+  const bool leaves_parent =
+      levels::refuses_unsafe(ctx.level()) && exam.parent && ctx.role != Role::node;
   return leaves_parent ? refuse(Errc::bad_value, Why::ask_parent) : Refusal{};
 }
 

@@ -17,8 +17,6 @@ struct Attempt {
   Role role = Role::none;
   SessionId session;
   const Exam* exam = nullptr;  ///< that the command names, if its row in commands.inc says so
-  /// levels::refuses_unsafe(). Screens set it at every level, so they stay safe during an upgrade.
-  bool is_strict = true;
 
   const Directory& directory() const { return state.directory(); }
   Level level() const { return state.scalars().level; }

@@ -1,5 +1,5 @@
 // An assistant or auditor with an `establishment` acts for that hospital only. The room enforces it
-// from level 10 on, and the entry node below. rules/federation/authorise.cpp implements it.
+// from level 10 on. rules/federation/authorise.cpp implements it.
 #pragma once
 
 #include "actors/core/room/state/state.hpp"

@@ -45,7 +45,7 @@ Event& record(Context& ctx, Exam& exam, EventKind kind, std::string text) {
 
 Event& record_leaving(Context& ctx, Exam& exam, EventKind kind, ExamState after, std::string text) {
   Event& event = record(ctx, exam, kind, std::move(text));
-  if (levels::shows_afterwards(ctx.level())) event.state = after;
+  if (levels::events_show_new_state(ctx.level())) event.state = after;
   return event;
 }
 
@@ -167,7 +167,7 @@ const Agreement* set_agreement(const Context& ctx, Exam& exam) {
   const Modality modality = exam.request.modality;
   const bool is_authorised = modality == Modality::unknown || !e || e->is_authorised(modality);
   set_flag(exam, ExamFlag::unauthorised_modality, !is_authorised);
-  if (!is_authorised && exam.reason.empty() && levels::writes_reasons(ctx.level())) {
+  if (!is_authorised && exam.reason.empty() && levels::stores_refusal_text(ctx.level())) {
     exam.reason = reason_of(exam, ctx.directory());
   }
   return agreement;
@@ -178,7 +178,7 @@ const Exam* find_exam(const State& state, const ExamRef& ref) {
   const OrderRecord* order = state.order_of(order_hash(ref.key));
   const Exam* exam = order && !order->closed_at ? state.exams().find(order->exam) : nullptr;
   const bool is_his =
-      !exam || !levels::keeps_patients(state.scalars().level) ||
+      !exam || !levels::checks_order_patient(state.scalars().level) ||
       !is_another(exam->request.patient_key, stored_patient_key(state, ref.patient));
   return is_his ? exam : nullptr;
 }

@@ -64,7 +64,7 @@ struct Context {
   FedTime fed(UtcTime when) const { return state.fed(when); }
   /// An effect can call whatever a check can.
   operator Attempt() const {  // NOLINT(google-explicit-constructor)
-    return {state, by, role, proposal.session, exam, levels::refuses_unsafe(level())};
+    return {state, by, role, proposal.session, exam};
   }
 };
 
@@ -186,8 +186,6 @@ void take_directory(Context& ctx, Directory directory);
 // directory_edits.cpp
 /// Ends the sessions and reservations of the people who have left.
 void release_retired(Context& ctx);
-/// Records the ids that the room still mentions, and that were removed below level 10.
-void reserve_removed_ids(Context& ctx);
 // sessions.cpp
 void end_session(Context& ctx, SessionId id, EventKind why);
 // requests.cpp
@@ -251,8 +249,6 @@ void follow_duty(Context& ctx);
 void drop_undone_swaps(Directory& directory);
 /// T70. @param spare The number of shifts that the caller will add.
 void trim_roster(const Context& ctx, Directory& directory, std::size_t spare = 0);
-/// For a roster that has filled up below level 12.
-void trim_crowded_roster(Context& ctx);
 /// When the roster says something else; 0: never.
 FedTime roster_due(const State& state);
 /// Follows the roster's turns: tells who did not come (O21). @return true: others may read now.

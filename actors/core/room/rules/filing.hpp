@@ -12,9 +12,6 @@ void mark_preliminary_pending(Context& ctx, Exam& exam);
 /// A centre has had its time to send a notice or preliminary report: names the next centre, and
 /// opens the tasks once that report is overdue.
 void message_waits(Context& ctx, Exam& exam);
-/// On reaching level 10: gives each pending delivery a detail, which keeps its MSH-10 in the older
-/// form. The hospital may have that message already, and must recognise a retry.
-void keep_message_ids(Context& ctx);
 /// Flags the exam, and opens the tasks of a result that does not arrive.
 void report_undelivered(Context& ctx, Exam& exam, const std::string& detail);
 

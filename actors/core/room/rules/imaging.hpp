@@ -14,6 +14,8 @@ namespace vigie::room {
 
 /// Empty: the payload names none.
 std::string_view patient_number_in(std::string_view sealed);
+/// YYYYMMDD, or less of it.
+std::string_view birth_date_in(std::string_view sealed);
 /// True if `number` is the patient's own number in `sealed`, another one of PID-3, or a former one.
 bool lists_patient_number(std::string_view sealed, std::string_view number);
 /// Of two payloads of one hospital, by the rule of the room's level.

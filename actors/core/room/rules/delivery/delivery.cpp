@@ -172,14 +172,6 @@ void message_waits(Context& ctx, Exam& exam) {
   rename_owners(ctx, exam, ctx.at - ctx.rules().delivery_owner_timeout);
 }
 
-void keep_message_ids(Context& ctx) {
-  for (const auto& [site, id] : ctx.state.owed()) {
-    for (Delivery& delivery : ctx.state.edit_exam(id).deliveries) {
-      if (delivery.state == DeliveryState::pending) delivery.detail = "older id";
-    }
-  }
-}
-
 void owe_ending_notice(Context& ctx, Exam& exam) {
   drop_preliminary(exam);
   for (Delivery& row : exam.deliveries) row.is_escalated = false;  // the ending drops their tasks

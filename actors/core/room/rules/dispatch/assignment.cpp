@@ -48,7 +48,7 @@ std::vector<ReaderView> free_now(const Context& ctx) {
 void note_busy(const Context& ctx, Decision& decision) {
   const std::size_t busy = ctx.state.reader_count() - ctx.state.free_readers().size();
   decision.removed[static_cast<std::size_t>(Filter::not_free)] += static_cast<std::uint16_t>(busy);
-  const bool names_all = levels::names_who_reads(ctx.level());
+  const bool names_all = levels::records_every_busy_reader(ctx.level());
   const std::size_t unnamed = names_all ? 0 : ctx.state.reading_count();
   auto& named = decision.removals;
   const std::size_t more = std::min(busy - unnamed, limits::removals_recorded - named.size());
@@ -114,7 +114,7 @@ void give(Context& ctx, Exam& exam, Session& session, Decision decision) {
   exam.timeline.back().site = session.site;
   ctx.state.reindex(exam);
   ctx.state.reindex(session);
-  if (at_once && levels::finds_called_reader(ctx.level())) {
+  if (at_once && levels::closes_call_reader_task(ctx.level())) {
     close_task(ctx, exam, TaskKind::call_reader);
   }
   if (at_once) invite_colleague(ctx, exam.id);
@@ -150,7 +150,7 @@ void make_ready(Context& ctx, Exam& exam) {
   const bool has_reader = exam.reserved_for && !is_claimed_locally(exam);
   if (has_reader) reserve(ctx, exam, exam.reserved_for);
   const bool is_vital = has_reader && exam.reserved_for && exam.urgency == Urgency::p0;
-  if (is_vital && levels::keeps_vital_for_present(ctx.level())) {
+  if (is_vital && levels::reserves_p0_only_if_free(ctx.level())) {
     const Session* his = ctx.state.session_of(exam.reserved_for, Role::reader);
     const bool is_there = his && ctx.state.view_of(*his).free && ctx.state.view_of(*his).reachable;
     if (!is_there) {
@@ -163,7 +163,7 @@ void make_ready(Context& ctx, Exam& exam) {
 }
 
 void miss_offer(Context& ctx, Exam& exam) {
-  const bool counts = levels::calls_for_vital(ctx.level()) && exam.urgency == Urgency::p0;
+  const bool counts = levels::alerts_for_unread_p0(ctx.level()) && exam.urgency == Urgency::p0;
   if (!counts || ++exam.declines % 2 != 0) return;
   record_leaving(ctx, exam, EventKind::exam_without_reader, ExamState::ready, "missed").card =
       card_of(exam);
@@ -186,7 +186,7 @@ bool is_reading(const State& state, const Session* reader) {
 void reserve(Context& ctx, Exam& exam, PersonId reader) {
   const Session* session = ctx.state.session_of(reader, Role::reader);
   const bool waits = exam.urgency == Urgency::p0 && exam.state == ExamState::ready;
-  if (waits && levels::asks_who_reads(ctx.level()) && is_reading(ctx.state, session)) {
+  if (waits && levels::asks_to_set_aside(ctx.level()) && is_reading(ctx.state, session)) {
     exam.reserved_for = {};
     exam.reserved_until = {};
     (void)ask_to_set_aside(ctx, exam, *session);
@@ -222,7 +222,7 @@ void call_for_reader(Context& ctx, ExamId id) {
   const Exam* found = ctx.state.exams().find(id);
   const bool waits = found && found->state == ExamState::ready && found->urgency == Urgency::p0 &&
                      !found->reserved_for && found->reminders == 0;
-  if (!waits || !levels::calls_for_vital(ctx.level())) return;
+  if (!waits || !levels::alerts_for_unread_p0(ctx.level())) return;
   Exam& exam = ctx.state.edit_exam(id);
   exam.reminders = 1;
   record(ctx, exam, EventKind::exam_without_reader, "nobody free").card = card_of(exam);
@@ -287,7 +287,7 @@ void next_for(Context& ctx, SessionId id) {
   if (!session || session->exam || !session->live) return;
   if (!session->suspended) return assign_reader(ctx, id);
   const bool is_off = session->mode != ReaderMode::free;
-  if (is_off && levels::takes_offer_from_who_pauses(ctx.level())) return return_set_aside(ctx, id);
+  if (is_off && levels::releases_exams_on_pause(ctx.level())) return return_set_aside(ctx, id);
   bring_back(ctx, ctx.state.edit_exam(session->suspended));
 }
 

@@ -20,7 +20,7 @@ Refusal check(const Attempt& ctx, const HandOver& command) {
   if (command.kept && hospital) return refuse(Errc::unauthorised, Why::guard_keeps);
   if (!has_task(*found, TaskKind::hand_over)) {
     const bool is_early =
-        is_open(*found) && found->guard_until && levels::names_open_guard(ctx.level());
+        is_open(*found) && found->guard_until && levels::explains_early_hand_over(ctx.level());
     return is_early ? refuse(Errc::wrong_state, Why::guard_not_over) : wrong_state(*found);
   }
   if (!command.kept && is_being_read(*found)) return wrong_state(*found);  // it is all but done

@@ -48,7 +48,7 @@ Answer on_set_reader(Context& ctx, const SetReader& command) {
   set_mode(ctx, session, command.mode);
   const bool is_off = session.mode != ReaderMode::free;
   session.submitted = {};  // if that exam returns, it does so as an offer
-  if (is_off && levels::takes_offer_from_who_pauses(ctx.level())) {
+  if (is_off && levels::releases_exams_on_pause(ctx.level())) {
     ctx.state.reindex(session);
     withdraw_offer(ctx, session.id, "away");
     if (!session.exam) return_set_aside(ctx, session.id);
@@ -79,7 +79,7 @@ Answer on_accept_offer(Context& ctx, const AcceptOffer& command) {
   note_accepted(ctx, exam);
   Event& event = record(ctx, exam, EventKind::read_accepted);
   event.session = exam.reader_session;
-  if (levels::finds_called_reader(ctx.level())) close_task(ctx, exam, TaskKind::call_reader);
+  if (levels::closes_call_reader_task(ctx.level())) close_task(ctx, exam, TaskKind::call_reader);
   Answer answer = done(exam);
   invite_colleague(ctx, exam.id);
   return answer;
@@ -96,7 +96,7 @@ Refusal check(const Attempt& ctx, const DeclineOffer& command) {
 Answer on_decline_offer(Context& ctx, const DeclineOffer& command) {
   Exam& exam = ctx.state.edit_exam(command.exam);
   const bool no_images = command.reason == DeclineReason::images;
-  const bool is_vital = levels::calls_for_vital(ctx.level()) && exam.urgency == Urgency::p0;
+  const bool is_vital = levels::alerts_for_unread_p0(ctx.level()) && exam.urgency == Urgency::p0;
   if (!is_vital) ++exam.declines;
   if (!no_images) exclude(exam, ctx.by);
   record_leaving(ctx, exam, EventKind::read_declined,

@@ -75,15 +75,6 @@ void trim_roster(const Context& ctx, Directory& directory, std::size_t spare) {
   });
 }
 
-void trim_crowded_roster(Context& ctx) {
-  const std::size_t size = ctx.directory().roster.size();
-  if (size + limits::published_shifts_count <= limits::roster_count) return;
-  Directory directory = ctx.directory();
-  trim_roster(ctx, directory);
-  ++directory.version;
-  take_directory(ctx, std::move(directory));
-}
-
 Answer on_publish_roster(Context& ctx, const PublishRoster& command) {
   const Directory& live = ctx.directory();
   if (command.version != live.version) {

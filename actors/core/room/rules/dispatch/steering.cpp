@@ -120,7 +120,7 @@ bool may_set_aside(const State& state, const Session& reader) {
 
 bool is_vital_and_ready(const Attempt& ctx) {
   return ctx.exam->urgency == Urgency::p0 && ctx.exam->state >= ExamState::ready &&
-         levels::asks_who_reads(ctx.level());
+         levels::asks_to_set_aside(ctx.level());
 }
 
 /// What a SetUrgency comes to.
@@ -208,7 +208,8 @@ Refusal check(const Attempt& ctx, const SetUrgency& command) {
   if (has_it_already && levels::opens_urgency_task(ctx.level())) return done_again(*found);
   if (is_hospital(ctx.role) && wanted > found->urgency)
     return refuse(Errc::bad_value, Why::only_rises);
-  const Exam* parent = ctx.is_strict ? ctx.state.exams().find(found->parent) : nullptr;
+  const Exam* parent =
+      levels::refuses_unsafe(ctx.level()) ? ctx.state.exams().find(found->parent) : nullptr;
   if (parent && blocks_parent(*found, *parent) && wanted > derived_urgency(*found, *parent))
     return refuse(Errc::bad_value, Why::follows_parent);
   return {};
@@ -244,7 +245,7 @@ void change_urgency(Context& ctx, Exam& exam, Urgency urgency) {
   if (exam.deadline) set_deadline(ctx.directory(), exam);
   update_child_urgencies(ctx, exam, before);
   const bool is_aside = exam.state == ExamState::suspended && urgency <= Urgency::p1;
-  if (rises && is_aside && levels::frees_urgent_aside(ctx.level())) {
+  if (rises && is_aside && levels::releases_urgent_set_aside(ctx.level())) {
     if (urgency == Urgency::p0) exam.relax_step = 2;
     const Session* his = ctx.state.sessions().find(exam.reader_session);
     Event& event = record_leaving(ctx, exam, EventKind::read_released, ExamState::ready, "urgency");

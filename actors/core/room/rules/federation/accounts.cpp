@@ -18,7 +18,7 @@ std::optional<PhrasePiece> phrase_piece(const Context& ctx, const PublicKey& key
 }
 
 bool is_mark_slot(const Context& ctx, const PublicKey& key) {
-  return ctx.level() >= marks_level && MarkSlot::from(key);
+  return levels::stores_marks(ctx.level()) && MarkSlot::from(key);
 }
 
 /// Whether the piece or slot belongs to a person's key that is not revoked.

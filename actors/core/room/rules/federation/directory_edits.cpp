@@ -1,10 +1,8 @@
 // Commands that change one item of the directory, so that the log need not carry all of it.
-#include <set>
 #include <utility>
 #include <vector>
 
 #include "actors/core/room/rules/context.hpp"
-#include "messages/types/base/limits.hpp"
 #include "messages/types/node/identities.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/node/site_change.hpp"
@@ -68,31 +66,6 @@ void release_retired(Context& ctx) {
     exam.reserved_until = {};
     if (exam.state == ExamState::ready) ctx.to_give.push_back(id);
   }
-}
-
-void reserve_removed_ids(Context& ctx) {
-  std::set<std::pair<PartyKind, std::uint32_t>> removed;
-  const auto check = [&](PersonId id) {
-    if (id && !ctx.directory().person(id)) removed.emplace(PartyKind::person, id.value);
-  };
-  for (const auto& [id, slot] : ctx.state.sessions().slots()) check(slot.record.person);
-  for (const auto& [id, slot] : ctx.state.parked().slots()) check(slot.record.report.author);
-  for (const ExamId id : ctx.state.reported()) {
-    for (const Report& report : ctx.state.exams().find(id)->reports) check(report.author);
-  }
-  ctx.state.briefs().each([&](const ExamBrief& exam) {
-    if (!exam.hospital || ctx.directory().establishment(exam.hospital)) return;
-    removed.emplace(PartyKind::hospital, exam.hospital.value);
-  });
-  // A full table has forgotten sessions. Id 0 stands for the ids that only the archive may know.
-  if (ctx.state.sessions().size() >= limits::sessions_count) {
-    removed.insert({{PartyKind::person, 0}, {PartyKind::hospital, 0}});
-  }
-  if (removed.empty() || ctx.state.local_room()) return;
-  Directory directory = ctx.directory();
-  for (const auto& [kind, id] : removed) directory.former.push_back({kind, id});
-  ++directory.version;
-  take_directory(ctx, std::move(directory));
 }
 
 }  // namespace vigie::room

@@ -212,8 +212,7 @@ Refusal check(const Attempt& ctx, const AcquisitionStarted& command) {
   if (found->state != ExamState::protocolled) {
     return stage_of(*found) >= ExamState::acquiring ? done_again(*found) : wrong_state(*found);
   }
-  if (is_person(ctx.role) && (ctx.is_strict || levels::assesses_changes(ctx.level())))
-    return check_scan(*found);
+  if (is_person(ctx.role) && levels::assesses_changes(ctx.level())) return check_scan(*found);
   return {};
 }
 
@@ -232,8 +231,9 @@ Refusal check(const Attempt& ctx, const ImagesProgress& command) {
   if (auto no = check_not_over(ctx, found)) return no;
   // Before the protocol a count is only noted: the exam still waits for a regulator.
   const bool makes_ready = !found->protocol.empty() && completes(*found, command);
-  return ctx.is_strict && is_person(ctx.role) && makes_ready ? check_completion(ctx, *found, true)
-                                                             : Refusal{};
+  return levels::refuses_unsafe(ctx.level()) && is_person(ctx.role) && makes_ready
+             ? check_completion(ctx, *found, true)
+             : Refusal{};
 }
 
 Answer on_images_progress(Context& ctx, const ImagesProgress& command) {
@@ -270,7 +270,7 @@ Refusal check(const Attempt& ctx, const AcquisitionComplete& command) {
   if (command.dose.size() > limits::dose_bytes && levels::keeps_added_texts(ctx.level())) {
     return refuse(Errc::too_large, Why::dose_size);
   }
-  if (!ctx.is_strict || !is_person(ctx.role)) return {};
+  if (!levels::refuses_unsafe(ctx.level()) || !is_person(ctx.role)) return {};
   // A regulator passes on what the hospital has said, and cannot acknowledge a change for it.
   auto no = check_completion(ctx, *found, !lacks_images(*found, command));
   if (no && (ctx.role != Role::regulator || no->reason.why != Why::change_unacked)) return no;

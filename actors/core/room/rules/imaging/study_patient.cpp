@@ -1,6 +1,7 @@
 // Compares the patient of a study or an AI result with that of an exam. Both are payloads of
 // `key=value` lines (messages/hl7/payload/sealed.hpp). This is part of apply(), so it cannot share
 // the HL7 code, which may change between releases.
+#include "actors/core/room/replay/below_level_12.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 
 namespace vigie::room {
@@ -33,27 +34,6 @@ bool field_lists(std::string_view field, std::string_view number) {
   return false;
 }
 
-/// YYYYMMDD, or less of it.
-std::string_view birth_date_in(std::string_view sealed) {
-  return payload_value(sealed, "\nid.birth_date=").substr(0, 8);
-}
-
-bool is_same_birth_date(std::string_view one, std::string_view other) {
-  return birth_date_in(one).size() == 8 && birth_date_in(one) == birth_date_in(other);
-}
-
-/// The rule below level 11: the study's patient number is one of the exam's, and the birth dates do
-/// not differ. A number that is not the exam's main one counts only with the same birth date.
-bool is_patient_of(std::string_view exam_payload, std::string_view study_payload) {
-  const std::string_view number = patient_number_in(study_payload);
-  if (!lists_patient_number(exam_payload, number)) return false;
-  if (is_same_birth_date(exam_payload, study_payload)) return true;
-  const std::string_view ordered = birth_date_in(exam_payload),
-                         imaged = birth_date_in(study_payload);
-  return number == patient_number_in(exam_payload) &&
-         (ordered.starts_with(imaged) || imaged.starts_with(ordered));
-}
-
 identity::Match compare_in(const State& state, const identity::Patient& one,
                            const identity::Patient& other) {
   return levels::compares_like_stays(state.scalars().level)
@@ -67,6 +47,10 @@ std::string_view patient_number_in(std::string_view sealed) {
   return payload_value(sealed, "\nid.ipp=");
 }
 
+std::string_view birth_date_in(std::string_view sealed) {
+  return payload_value(sealed, "\nid.birth_date=").substr(0, 8);
+}
+
 bool lists_patient_number(std::string_view sealed, std::string_view number) {
   return !number.empty() &&
          (patient_number_in(sealed) == number ||
@@ -77,7 +61,8 @@ bool lists_patient_number(std::string_view sealed, std::string_view number) {
 identity::Match match_of(const State& state, std::string_view exam_payload, std::string_view sealed,
                          bool shares_order) {
   if (!levels::compares_identities(state.scalars().level))
-    return is_patient_of(exam_payload, sealed) ? identity::Match::same : identity::Match::other;
+    return replay::is_patient_of(exam_payload, sealed) ? identity::Match::same
+                                                       : identity::Match::other;
   const std::string_view order = shares_order ? "shared" : "";
   return compare_in(state, identity::patient_of({}, exam_payload, order),
                     identity::patient_of({}, sealed, order));
@@ -88,7 +73,7 @@ identity::Match match_of_prior(const State& state, const Exam& exam, std::string
   const identity::Match match = match_of(state, exam.request.sealed, sealed);
   if (lacks_hospital(state, sealed)) return match == same ? possibly : other;
   if (levels::compares_identities(state.scalars().level)) return match;
-  return is_same_birth_date(exam.request.sealed, sealed) ? match : other;
+  return replay::is_same_birth_date(exam.request.sealed, sealed) ? match : other;
 }
 
 bool keeps_patient_of(const State& state, const Exam& exam, const Study& linked) {

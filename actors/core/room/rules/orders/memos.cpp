@@ -3,19 +3,11 @@
 
 #include <utility>
 
+#include "actors/core/room/replay/below_level_12.hpp"
 #include "actors/core/room/rules/context.hpp"
 
 namespace vigie::room {
 namespace {
-
-/// Below level 12. An alias with a text must not displace one that leads to a hazard.
-MemoKey memo_to_evict(const Context& ctx, const MemoKey& oldest) {
-  if (oldest.kind != MemoKind::alias || !levels::finds_by_birth_date(ctx.level())) return oldest;
-  for (const MemoKey& key : ctx.state.memo_index().keys(oldest.hospital, oldest.kind)) {
-    if (!ctx.state.memos().find(key)->text.empty()) return key;
-  }
-  return oldest;
-}
 
 /// The record takes the time of the lost memo, so that it expires when that memo would have.
 void record_lost_history(Context& ctx, EstablishmentId hospital, FedTime written_at) {
@@ -47,9 +39,8 @@ void put_memo(Context& ctx, Memo memo) {
   memo.revision = ctx.index;
   memo.at = ctx.at;
   ctx.state.put_memo(std::move(memo));
-  if (levels::protects_hazards(ctx.level())) return evict_from(ctx, pool, key);
-  while (const auto oldest = ctx.state.memo_index().excess(key))
-    ctx.state.erase_memo(memo_to_evict(ctx, *oldest));
+  if (!levels::protects_hazards(ctx.level())) return replay::evict_memos(ctx, key);
+  evict_from(ctx, pool, key);
 }
 
 void expire_memos(Context& ctx) {

@@ -311,7 +311,8 @@ Answer on_revise_protocol(Context& ctx, const ReviseProtocol& command) {
 
 Refusal check(const Attempt& ctx, const AckProtocol& command) {
   const Exam* found = ctx.exam;
-  if (ctx.is_strict && is_ended_unread(found->state)) return wrong_state(*found);
+  if (levels::refuses_unsafe(ctx.level()) && is_ended_unread(found->state))
+    return wrong_state(*found);
   if (command.version == 0 || command.version > found->protocol_version) {
     return refuse(Errc::bad_value, Why::protocol_version);
   }

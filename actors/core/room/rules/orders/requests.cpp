@@ -125,7 +125,7 @@ void refuse_ultrasound(Context& ctx, Exam& exam) {
   exam.reason.clear();
   enter_refused(ctx, exam);
   const std::string reason = reason_of(exam, ctx.directory());
-  if (levels::writes_reasons(ctx.level())) exam.reason = reason;
+  if (levels::stores_refusal_text(ctx.level())) exam.reason = reason;
   record(ctx, exam, EventKind::request_refused_by_rule, reason).card = card_of(exam);
   owe_ending_notice(ctx, exam);
 }
@@ -276,7 +276,7 @@ void amend_request(Context& ctx, Exam& exam, const Request& r, const Assessment&
     exam.flags = exam.flags | ExamFlag::amended;
   }
   if (!r.callback_phone.empty()) exam.request.callback_phone = r.callback_phone;
-  if (levels::takes_whole_changes(ctx.level())) take_corrections(exam.request, r, has_looked);
+  if (levels::amends_studies_and_age(ctx.level())) take_corrections(exam.request, r, has_looked);
   const std::string former_payload = exam.request.sealed;
   if (!r.sealed.empty()) exam.request.sealed = r.sealed;  // identity reaches the reader at once
   change_chart(ctx, exam, r.patient_key, assessment, former_payload);
@@ -365,7 +365,8 @@ Known look_up(const Context& ctx, const Bits128& key, const std::string& message
 std::string recourse_of(const Context& ctx, ExamId id) {
   const Exam* exam = ctx.state.exams().find(id);
   if (!exam || exam->request.modality != Modality::us) return {};
-  return levels::writes_reasons(ctx.level()) ? exam->reason : reason_of(*exam, ctx.directory());
+  return levels::stores_refusal_text(ctx.level()) ? exam->reason
+                                                  : reason_of(*exam, ctx.directory());
 }
 
 Answer submit_one(Context& ctx, const Submit& command, std::size_t i) {
@@ -421,7 +422,7 @@ bool is_of_another(const Context& ctx, const OrderKey& key) {
 
 /// Would it change whose exam an order is: that of one in the room, or in the same message?
 bool changes_patient(const Context& ctx, const std::vector<Request>& requests, const Request& r) {
-  if (!levels::keeps_patients(ctx.level())) return false;
+  if (!levels::checks_order_patient(ctx.level())) return false;
   const auto differs = [&](const Request& other) {
     return other.key == r.key && is_another(other.patient_key, r.patient_key);
   };
@@ -543,7 +544,7 @@ Answer on_amend(Context& ctx, const Amend& command) {
   if (!command.identity && changes_patient(ctx, {}, command.request)) {
     return refuse(Errc::other_patient, Why::order, {command.request.key.number});
   }
-  const bool is_outdated = command.seen && levels::keeps_patients(ctx.level()) &&
+  const bool is_outdated = command.seen && levels::checks_order_patient(ctx.level()) &&
                            command.seen != hash_of(found->request.sealed).low;
   if (is_outdated) return refuse(Errc::stale, Why::order, {command.request.key.number});
   Exam& exam = ctx.state.edit_exam(found->id);
@@ -583,8 +584,9 @@ Refusal check(const Attempt& ctx, const Cancel& command) {
   if (!may_speak_for(ctx, found->request.establishment)) return refuse(Errc::unauthorised);
   if (found->state == ExamState::refused) return refuse(Errc::wrong_state, Why::state, {"REFUSED"});
   if (!needs_consent_to_cancel(ctx.role, *found)) return {};
-  const bool is_new = is_open(*found) && !found->parent &&
-                      !(ctx.is_strict && has(found->flags, ExamFlag::cancel_asked));
+  const bool is_new =
+      is_open(*found) && !found->parent &&
+      !(levels::refuses_unsafe(ctx.level()) && has(found->flags, ExamFlag::cancel_asked));
   if (!is_new) return refuse_begun(*found);
   return {};
 }

@@ -169,7 +169,7 @@ void send_report(Context& ctx, Exam& exam, Report report) {
 bool holds(const Attempt& ctx, const Exam& exam, const Epoch& epoch) {
   const bool given = is_in_hand(exam.state) || exam.state == ExamState::offered ||
                      exam.state == ExamState::suspended;
-  const bool is_unnamed = epoch == Epoch{} && levels::takes_report_of_holder(ctx.level());
+  const bool is_unnamed = epoch == Epoch{} && levels::accepts_omitted_epoch(ctx.level());
   const bool same_epoch = is_current_epoch(exam, epoch) || is_unnamed;
   return given && exam.reader_session == ctx.session && same_epoch;
 }

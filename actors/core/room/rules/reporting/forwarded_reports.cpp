@@ -100,7 +100,7 @@ Answer on_file_report(Context& ctx, const FileReport& command) {
     answer = std::visit([&](const auto& c) { return obey(theirs, c); }, command.report);
   }
   const bool is_overtaken = is_replaced(ctx.state.exams().find(id), command);
-  if (is_overtaken && levels::keeps_overtaken_texts(ctx.level())) {
+  if (is_overtaken && levels::stores_superseded_preliminary(ctx.level())) {
     keep_overtaken(ctx, id, late_report(theirs, command));
   }
   const bool awaits_senior =

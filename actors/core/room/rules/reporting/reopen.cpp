@@ -102,7 +102,7 @@ Exam& reopen_exam(Context& ctx, Exam exam, const std::string& reason) {
   enter(ctx, back, ExamState::validated);
   note(ctx, back, EventKind::exam_reopened, reason);
   record(ctx, back, EventKind::exam_reopened).card = card_of(back);
-  if (levels::takes_parked_in(ctx.level())) take_parked_in(ctx, back);
+  if (levels::restores_parked_reports(ctx.level())) take_parked_in(ctx, back);
   take_unlinked_in(ctx, back);
   return back;
 }

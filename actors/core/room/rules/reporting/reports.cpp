@@ -156,7 +156,7 @@ Refusal check(const Attempt& ctx, const Sign& command) {
   const auto changes = unseen_changes(ctx.level(), *exam, *known, command.revision);
   if (is_early && changes) {
     explain(again, changes->why, changes->about);
-  } else if (is_early && levels::keeps_reports(ctx.level())) {
+  } else if (is_early && levels::explains_early_forwarding(ctx.level())) {
     if (auto no = check_own_text(ctx, *exam, known->text)) return no;
     again.code = Errc::wrong_state;
     explain(again, Why::filed_late);
@@ -213,7 +213,8 @@ Refusal check(const Attempt& ctx, const ReviseReport& command) {
   const bool is_head = ctx.role == Role::duty_head;
   if (is_head && command.kind != ReportKind::withdrawal) return refuse(Errc::unauthorised);
   if (!is_head && !is_author(exam, ctx.by)) return refuse(Errc::not_holder);
-  if (ctx.is_strict && is_withdrawn(exam) && command.kind != ReportKind::correction)
+  if (levels::refuses_unsafe(ctx.level()) && is_withdrawn(exam) &&
+      command.kind != ReportKind::correction)
     return refuse(Errc::wrong_state, Why::report_withdrawn);
   if (auto no = check_repeated_signature(ctx, exam, command)) return no;
   if (command.kind == ReportKind::correction && has_replaced_region(exam, ctx.by, command.text))

@@ -464,17 +464,8 @@ TEST(Levels, FromTenOnQuestionsAndPhonedResultsTakeAParagraph) {
         EXPECT_EQ(night.regulator().say(command).code == Errc::ok,
                   bytes <= (level == Level{10} ? 1024u : 128u));
       }
-      // An older node cannot decode these two, so they must not reach its log.
-      EXPECT_EQ(!check_level(commands[1], level), level == Level{9} && bytes > 128);
-      EXPECT_EQ(!check_level(commands[2], level), level == Level{9} && bytes > 128);
     }
   }
-}
-
-TEST(Levels, BelowTenABatchWithAMemoDoesNotReachTheLog) {
-  const Batch batch{{{Resume{}}, {Remember{}}}};
-  EXPECT_FALSE(check_level(batch, Level{9}));
-  EXPECT_TRUE(check_level(batch, Level{10}));
 }
 
 TEST(Levels, FromTenOnAMissedOfferIsKnownUntilTheReaderSetsAMode) {
@@ -502,7 +493,6 @@ TEST(Levels, ProcedureCodesNeedElevenAndSurviveAnOlderClientsDirectory) {
     return needs_level_11(night.room.directory());
   };
   Night older(three_centres(), Level{10}), night(stated);
-  EXPECT_FALSE(check_level(stated, Level{10}));
   EXPECT_FALSE(has_them_after(older, stated, false));
   EXPECT_TRUE(has_them_after(night, three_centres(), true));
   EXPECT_FALSE(has_them_after(night, three_centres(), false));
@@ -517,7 +507,6 @@ TEST(Levels, InjectionsNeedTenAndSurviveAnOlderClientsDirectory) {
     return needs_level_10(night.room.directory());
   };
   Night older(three_centres(), Level{9}), night(stated);
-  EXPECT_FALSE(check_level(stated, Level{9}));
   EXPECT_FALSE(has_it_after(older, stated, false));
   EXPECT_TRUE(has_it_after(night, three_centres(), true));
   EXPECT_FALSE(has_it_after(night, three_centres(), false));

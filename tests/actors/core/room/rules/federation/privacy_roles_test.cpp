@@ -158,25 +158,6 @@ TEST(PrivacyLevel, BelowItTheRoomDoesWhatAnOlderNodeDoes) {
   EXPECT_EQ(first_snapshot_chunk(newer.room).at(8), 7) << "the format";
 }
 
-TEST(PrivacyLevel, IsNamedWithItsRemedyForEachFeature) {
-  const auto refusal = [](void (*change)(Directory&)) {
-    Directory d = three_centres();
-    change(d);
-    EXPECT_TRUE(check_level(d, Level{9}));
-    const auto checked = check_level(d, Level{8});
-    return checked ? std::string() : checked.error().what;
-  };
-  EXPECT_EQ(refusal([](Directory&) {}), "");
-  EXPECT_EQ(refusal([](Directory& d) { d.rules.need_to_know = true; }),
-            "need_to_know needs level 9, and the level is 8: upgrade every node, then check "
-            "`vigie level`");
-  EXPECT_NE(refusal([](Directory& d) { d.rules.keep_closed = 1; }), "");
-  EXPECT_NE(refusal([](Directory& d) { d.rules.second_factor = true; }), "");
-  EXPECT_NE(refusal([](Directory& d) { d.people[0].roles.add(Role::auditor); }), "");
-  EXPECT_NE(refusal([](Directory& d) { d.people[0].roles.add(Role::board); }), "");
-  EXPECT_NE(refusal([](Directory& d) { d.keys.back().role = Role::reader; }), "");
-}
-
 TEST(AuditWitness, IsTakenFromItsOwnCentreAndChangesNothing) {
   Night witnessed, idle;
   EXPECT_EQ(witnessed.node(lyon, WitnessAudit{lyon, 5}).code, Errc::ok);

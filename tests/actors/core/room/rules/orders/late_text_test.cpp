@@ -237,7 +237,6 @@ TEST(Checklist, IsRecordedFromLevelElevenAndARevisionKeepsAHazard) {
     Accept accept{night.submit("A1"), "R1", "TDM v1"};
     accept.checklist = {yes, no, unasked, unknown};
     const bool is_known = level == Level{11};
-    EXPECT_EQ(static_cast<bool>(check_level(accept, level)), is_known);
     night.regulator().claim(accept.exam);
     night.regulator().say(accept);
     EXPECT_EQ(night.exam(accept.exam).checklist, is_known ? accept.checklist : Checklist{});
