@@ -21,8 +21,7 @@ Query archive_query(const Query& query) {
 }
 
 bool is_archive_reply_better(Errc first, Errc second) {
-  const bool ignorable_bytes =
-      second == Errc::unknown_command || second == Errc::unknown_exam || second == Errc::bad_value;
+  const bool ignorable_bytes = second == Errc::unknown_exam || second == Errc::bad_value;
   return second == Errc::ok || (first == Errc::unknown_exam && !ignorable_bytes);
 }
 

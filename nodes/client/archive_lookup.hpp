@@ -16,8 +16,7 @@ bool may_be_archived(Errc code, std::string_view json);
 /// has the key `archived`; an exam that was erased gives Errc::erased.
 Query archive_query(const Query& query);
 
-/// True if the reply to archive_query() says more than the first one. An older node has no such
-/// query.
+/// True if the reply to archive_query() says more than the first one.
 bool is_archive_reply_better(Errc first, Errc second);
 
 }  // namespace vigie::client

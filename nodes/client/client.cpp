@@ -227,7 +227,7 @@ Result<void> Client::flush() {
   for (ClientMessage& message : outbox_) {
     std::size_t more = frame_bytes(message);
     const auto* request = std::get_if<ClientRequest>(&message);
-    if (request && needs_upload(more)) {
+    if (request && more > limits::client_frame_bytes) {
       message = resume_upload(*request);
       more = frame_bytes(message);
     }
@@ -469,11 +469,17 @@ void Client::take(std::string_view frame) {
     return;
   }
   for (NodeMessage& message : *messages) {
+    if (leaving_ && leaving_->reason.why == Why::node_too_old) return;
     std::visit([&](auto& m) { handle(m); }, message);
   }
 }
 
 void Client::handle(Welcome& welcome) {
+  // Welcome::level cannot decide this, because it is low while a node replays an old log.
+  if (welcome.node_level < level_min) {
+    leaving_ = error_of(Errc::wrong_version, Why::node_too_old);
+    return;
+  }
   const bool fresh = !welcomed_;
   welcome_ = std::move(welcome);
   for (const CentreKeys& centre : welcome_.centres) {
@@ -598,9 +604,6 @@ void Client::handle(QueryReply& reply) {
   ask_waiting();
   seen_ = std::max(seen_, reply.as_of);
   reply.json = std::move(asked.json);
-  // An older node checks the argument's size before it finds that it does not know the kind.
-  const bool is_unknown = has_object_argument(asked.query.kind) && !welcome_.node_level;
-  if (is_unknown && reply.code == Errc::too_large) reply.code = Errc::unknown_command;
   history_.reply(now(), asked.query, reply);
   if (asked.done) asked.done(reply);
 }
@@ -614,7 +617,6 @@ void Client::handle(Complaint& complaint) {
     leaving_ = Error{complaint.code, complaint.what};
     return;
   }
-  if (complaint.code == Errc::unknown_command && refuse_unsupported_upload()) return;
   if (complaint.what == "subscribe") {
     for (const auto& s : sessions_) s->on_complaint();
     // After a reconnection whose desk it is may have to attach first.

@@ -12,6 +12,9 @@
 //
 // While a centre works alone, the client also connects to its local waiting room. Sessions,
 // subscriptions and queries then cover both rooms (ops/docs/sdk.md).
+//
+// A node of a release before 0.4.0 is not used: the client goes on to the next centre, and
+// trouble() says that this one must be upgraded.
 #pragma once
 
 #include <deque>
@@ -65,9 +68,6 @@ Millis pause_after(std::size_t rounds, const ClientOptions& options);
 /// Reads the key file and turns addresses into endpoints.
 /// @errors as link::read_key_file().
 Result<ClientOptions> options_from(const settings::ClientSettings& settings);
-
-/// Why a federation at `level` refuses a large directory, and the remedy.
-std::string large_directory_advice(Level level);
 
 struct ConnectionNews {
   std::string site;
@@ -134,7 +134,6 @@ class Client : private Lane {
   void query(QueryKind kind, std::string argument, std::function<void(const QueryReply&)> done,
              bool linearizable = false);
   /// The same for a query with a reason or a person. Its `query` and `seen` are filled in here.
-  /// A node that is too old for its kind replies unknown_command.
   void send_query(Query query, std::function<void(const QueryReply&)> done);
   /// The same to one room. Without a local room, a query to it gets wrong_state at once.
   void send_query_to(RoomKind room, Query query, std::function<void(const QueryReply&)> done);
@@ -177,9 +176,7 @@ class Client : private Lane {
     Cursor cursor;
     OnEvents on_events;
     BootTime again_at;
-    /// Of no account but that it is named: who does so knows a view from events, which programs of
-    /// the first release do not.
-    SessionId session;
+    SessionId session;  ///< with Desk::all, any one: naming it asks for a view
   };
 
   struct Uploading {
@@ -193,7 +190,6 @@ class Client : private Lane {
     if (!std::exchange(was_owed_, true)) heard_at_ = now();  // silence counts from here
     outbox_.push_back(std::move(message));
   }
-  Level node_level() const override { return welcome_.node_level; }
   History& history() override { return history_; }
   void renamed(SessionId from, Session& session) override;
 
@@ -238,12 +234,10 @@ class Client : private Lane {
             const std::vector<Event>& events);
   Session* session(SessionId id) const;
   // client_uploads.cpp
-  bool needs_upload(std::size_t bytes) const;
   UploadPart resume_upload(const ClientRequest& request);
   void pack_uploads();
   void handle(UploadAck& ack);
   void refuse_upload(SessionId id, Errc code);
-  bool refuse_unsupported_upload();
   void end_upload(const ClientAnswer& answer);
 
   ClientOptions options_;

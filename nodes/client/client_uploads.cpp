@@ -6,12 +6,6 @@
 
 namespace vigie::client {
 
-/// Below level 9 a node may be too old for uploads, but takes a directory in one longer frame.
-bool Client::needs_upload(std::size_t bytes) const {
-  const bool is_preferred = welcome_.level >= large_directory_level;
-  return bytes > (is_preferred ? limits::client_frame_bytes : limits::directory_frame_bytes);
-}
-
 UploadPart Client::resume_upload(const ClientRequest& request) {
   auto at = uploads_.find(request.session);
   const bool is_retry = at != uploads_.end() && at->second.incarnation == request.incarnation &&
@@ -50,19 +44,7 @@ void Client::refuse_upload(SessionId id, Errc code) {
   ClientAnswer refused{id, uploading.incarnation, {}};
   refused.answer.code = code;
   refused.answer.request = uploading.request;
-  if (code == Errc::level_too_low) {
-    refused.answer.text = large_directory_advice(welcome_.level);
-  }
   handle(refused);
-}
-
-/// A node that is older than uploads replies to the first part with a complaint.
-bool Client::refuse_unsupported_upload() {
-  const auto at = std::ranges::find_if(
-      uploads_, [](const auto& entry) { return !entry.second.upload.is_paused(); });
-  if (at == uploads_.end()) return false;
-  refuse_upload(at->first, Errc::level_too_low);
-  return true;
 }
 
 void Client::end_upload(const ClientAnswer& answer) {
@@ -71,13 +53,6 @@ void Client::end_upload(const ClientAnswer& answer) {
                        at->second.request == answer.answer.request &&
                        !is_temporary(answer.answer.code);
   if (is_last) uploads_.erase(at);
-}
-
-std::string large_directory_advice(Level level) {
-  const std::string needed = std::to_string(large_directory_level.value);
-  return "a directory above " + std::to_string(limits::directory_frame_bytes / 1024) +
-         " KiB needs level " + needed + ", because older nodes cannot decode it; the level is " +
-         std::to_string(level.value) + ". Upgrade every node, then check `vigie level`";
 }
 
 }  // namespace vigie::client

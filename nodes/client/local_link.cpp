@@ -47,9 +47,7 @@ void LocalLink::on_shared_news(const Endpoint& centre, const CentreNews& news) {
 
 /// The client's own centre may go on to work alone, and would then have no readers.
 void LocalLink::on_shared_leaves(const Endpoint& centre) {
-  const bool may_work_alone = shared_.welcome().level >= Level{9};
-  if (shared_.options_.uses_local_room && may_work_alone && is_home(centre) && !client_ &&
-      !update_) {
+  if (shared_.options_.uses_local_room && is_home(centre) && !client_ && !update_) {
     update_ = CentreUpdate{centre, {}};
   }
 }
@@ -58,9 +56,8 @@ void LocalLink::on_shared_leaves(const Endpoint& centre) {
 /// or the client has no own centre or no session that could work there.
 const Endpoint* LocalLink::home_to_follow() const {
   const ClientOptions& options = shared_.options_;
-  if (options.home.empty() || is_home(shared_.connected_) || shared_.welcome().level < Level{9}) {
-    return nullptr;
-  }
+  const bool was_welcomed = !shared_.welcome().site_name.empty();
+  if (options.home.empty() || !was_welcomed || is_home(shared_.connected_)) return nullptr;
   const auto home = std::ranges::find(options.endpoints, options.home, &Endpoint::site);
   const auto works = [](const auto& entry) {
     return works_locally(entry.first->wish().role) && entry.first->state() != Session::State::lost;
@@ -257,14 +254,14 @@ void LocalLink::send_query(RoomKind room, Query query, Reply done) {
 }
 
 void LocalLink::send_query(Query query, Reply done) {
-  // Neither of two rooms knows a reader's whole state, and an older node does not know the query.
+  // Neither of two rooms knows a reader's whole state.
   for (const auto& [session, pair] : pairs_) {
     if (query.kind != QueryKind::reader || !done) break;
     if (session->state() == Session::State::lost) continue;
     const auto state = pair->reader_state();
     const PersonId person = query.person ? query.person : shared_.options_.person;
     const bool is_own = !shared_.welcome().concentrator || session->wish().person == person;
-    if (state && is_own && (pair->is_merging() || shared_.node_level() < Level{11}))
+    if (state && is_own && pair->is_merging())
       return done({0, Errc::ok, shared_.seen(), true, "{}", state});
   }
   Route route = room_ != 0 ? choice_.route(query) : Route::shared;

@@ -111,7 +111,6 @@ class ReaderLink {
   std::thread thread_;
 };
 
-/// Below level 10 the revision alone does not tell.
 bool is_same_request(const ExamCard& one, const ExamCard& other);
 
 }  // namespace vigie::client

@@ -7,7 +7,6 @@
 #include "messages/types/base/holds.hpp"
 #include "messages/types/protocol/assignment_events.hpp"
 #include "messages/workflow/side_check.hpp"
-#include "nodes/client/older_nodes.hpp"
 
 namespace vigie::client {
 namespace {
@@ -327,8 +326,8 @@ Done Session::use_up(Sent& sent) {
   return std::exchange(sent.done, {});
 }
 
-/// What an older node cannot decode (a text longer than its field) it does not answer: what is not
-/// answered is decoded here before it is sent again, and refused as the node's decoder refuses it.
+/// A node's refusal of a field, such as a text that is too long, may not arrive during an outage.
+/// An unanswered command is therefore decoded here before it is sent again, and refused likewise.
 void Session::refuse_unreadable() {
   const BootTime now = lane_.now();
   std::vector<std::pair<Done, Answer>> refused;
@@ -337,10 +336,8 @@ void Session::refuse_unreadable() {
     const ClientRequest request{id_, incarnation_, sent.request, lane_.seen(), sent.command};
     const auto read = codec::decode_client(codec::encode_client({request}));
     const auto* taken = read ? std::get_if<ClientRequest>(&read->front()) : nullptr;
-    // A node below level 9 decodes what one of level 9 does, or ignores it.
-    const auto known = check_level(sent.command, std::max(lane_.node_level(), Level{9}));
-    if (known && taken && taken->refused == Errc::ok) continue;
-    Answer answer = refuse(!known ? known.error() : taken ? unreadable(*taken) : read.error());
+    if (taken && taken->refused == Errc::ok) continue;
+    Answer answer = refuse(taken ? unreadable(*taken) : read.error());
     answer.request = sent.request;
     lane_.history().answer(now, id_, incarnation_, answer, name_of(sent.command));
     refused.emplace_back(use_up(sent), std::move(answer));
@@ -465,11 +462,13 @@ void Session::on_cover(const Cover& cover) {
   const bool is_next = cover.from == cursor_.index();
   std::vector<Event> events;
   const auto verdict = cursor_.take(cover, events);
-  auto reader = is_next ? cover.reader : std::nullopt;
-  if (!reader && !events.empty() && wish_.desk == Desk::reader) {
-    reader = state_after(reader_.value_or(ReaderState{}), id_, events);
+  if (is_next && wish_.desk == Desk::reader) {
+    // Only the last part of a long cover has the reader's state, and the events need it.
+    early_events_.append_range(std::exchange(events, {}));
+    if (!cover.reader && cover.to == cover.from) return;
+    events = std::exchange(early_events_, {});
   }
-  tell(verdict, std::move(events), std::move(reader));
+  tell(verdict, std::move(events), is_next ? cover.reader : std::nullopt);
 }
 
 void Session::on_gap(const Gap& gap) {
@@ -481,9 +480,8 @@ void Session::on_gap(const Gap& gap) {
   if (gap.to < before) lane_.begin_anew(gap.to);
   lane_.history().gap(lane_.now(), id_, gap.from, gap.to);
   exam_ = {};
-  auto reader = gap.reader;
-  if (!reader && wish_.desk == Desk::reader) reader = state_in(gap, id_, view);
-  tell(verdict, std::move(view), std::move(reader));
+  early_events_.clear();
+  tell(verdict, std::move(view), gap.reader);
 }
 
 void Session::tell(Cursor::Verdict verdict, std::vector<Event> events,

@@ -47,8 +47,6 @@ class Lane {
   virtual History& history() = 0;
   /// The session goes on under the id that the room named.
   virtual void renamed(SessionId from, Session& session) = 0;
-  /// As in the connected node's Welcome.
-  virtual Level node_level() const { return level_max; }
 };
 
 struct SessionWish {
@@ -66,8 +64,8 @@ struct SessionWish {
   /// For a reader whose program polls all the time: 9 s of silence, or Client::forget(), take the
   /// reader out of contact, and the client leaves a node that is silent.
   bool reports_contact = false;
-  /// Declares the reader's last mode again if the room has forgotten it: below level 11, or after
-  /// an hour out of contact. Needs ClientOptions::uses_local_room.
+  /// Declares the reader's last mode again if the room has forgotten it, after an hour out of
+  /// contact. Needs ClientOptions::uses_local_room.
   bool restores_mode = false;
 };
 
@@ -158,7 +156,7 @@ class Session {
   const Epoch& epoch() const { return serving().epoch_; }
   /// Of a reader, as the desk told: away, since his offer ran out for example. off: not told yet.
   ReaderMode mode() const { return router_ ? router_->mode() : mode_here(); }
-  /// The reader is away because an offer expired, and has not set a mode since. From level 10 on.
+  /// The reader is away because an offer expired, and has not set a mode since.
   bool has_missed_offer() const {
     return router_ ? router_->has_missed_offer() : has_missed_offer_here();
   }
@@ -269,6 +267,7 @@ class Session {
   BootTime holds_until_, holds_mark_;
   std::uint32_t subscription_ = 0;
   Cursor cursor_;
+  std::vector<Event> early_events_;  ///< of a reader's long cover, until its last part arrives
   std::optional<ReaderState> reader_;
   ExamId exam_;  ///< that the lease covers
   Epoch epoch_;

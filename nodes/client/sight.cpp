@@ -22,7 +22,6 @@ std::string text_at(const Json& row, const char* key) {
   return at != row.end() && at->is_string() ? at->get<std::string>() : std::string{};
 }
 
-/// A row without an id is of a node that does not tell it yet.
 void take_row(const Json& row, Sight& sight) {
   const std::string id = text_at(row, "id"), state = text_at(row, "state");
   ExamId exam;

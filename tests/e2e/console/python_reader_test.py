@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 import vigie
+from vigie.board import Board
 from vigie.outbox import WARNING_SECONDS
 
 from federation.board import BoardServer
@@ -77,6 +78,19 @@ def start_shortest_client(workstations: Workstations) -> Program:
 
 def sent_texts(staff: Staff, exam: str) -> list[str]:
     return [row["text"] for row in staff.exam(exam)["reports"] if row["kind"] != "late"]
+
+
+def test_a_board_before_0_4_0_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
+    replies: dict[str, object] = {"me": {"roles": ["reader"]}}
+    monkeypatch.setattr(Board, "call", lambda self, method, path: (200, replies[path]))
+    board = Board("http://localhost", "token", None)
+    for state in ({"mode": "off", "is_submitted": False}, {"code": "no_leader"}):
+        replies["reader"] = state
+        board.identify()
+    for state in ({"mode": "off"}, {"code": "not_found"}):
+        replies["reader"] = state
+        with pytest.raises(vigie.Refused, match="before 0.4.0"):
+            board.identify()
 
 
 def test_the_shortest_client_is_stopped_by_the_other_side(workstations: Workstations, ris: Ris,

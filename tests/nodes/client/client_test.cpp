@@ -70,7 +70,7 @@ class FakeNode : public link::Handler {
   std::atomic<bool> answers_hello{true}, answers_requests{true}, has_leader{true};
   std::atomic<bool> times_out{false}, answers_queries{true};
   std::atomic<int> receipts{0};
-  std::atomic<bool> knows_uploads{true}, knows_level_9{true};
+  std::atomic<Level> level{level_max}, node_level{level_max};
   std::atomic<std::size_t> uploaded_bytes{0};
   std::vector<CentreKeys> centres;  ///< told to whoever comes
   /// To whom it heard last.
@@ -108,20 +108,16 @@ class FakeNode : public link::Handler {
       Welcome welcome;
       welcome.site_name = name_;
       welcome.centres = centres;
-      if (!knows_level_9) welcome.node_level = {};
+      welcome.level = level;
+      welcome.node_level = node_level;
       welcome.mode = NodeMode::connected;
       send(to, {welcome});
     } else if (const auto* q = std::get_if<Query>(&message)) {
       if (!answers_queries) return;
-      const bool is_long = q->refused == Errc::too_large || q->argument.size() > limits::name_bytes;
-      if (!knows_level_9 && is_long) {
-        return send(to, {QueryReply{q->query, Errc::too_large, LogIndex{9}, true, {}}});
-      }
       const auto half = reply_json.size() / 2;
       send(to, {QueryReply{q->query, Errc::ok, LogIndex{9}, false, reply_json.substr(0, half)},
                 QueryReply{q->query, Errc::ok, LogIndex{9}, true, reply_json.substr(half)}});
     } else if (const auto* part = std::get_if<UploadPart>(&message)) {
-      if (!knows_uploads) return send(to, {Complaint{Errc::unknown_command, "message"}});
       upload_ += part->bytes;
       uploaded_bytes = upload_.size();
       send(to, {UploadAck{part->upload, Errc::ok, static_cast<std::uint32_t>(upload_.size())}});
@@ -279,18 +275,26 @@ TEST_F(Clients, UploadALargeDirectoryAgainAtTheNextCentre) {
   EXPECT_GT(lyon.uploaded_bytes, limits::directory_frame_bytes);
 }
 
-TEST_F(Clients, SayThatALargeDirectoryNeedsLevelNineAtAnOlderNode) {
+TEST_F(Clients, SayThatANodeBeforeTheLastReleaseMustBeUpgraded) {
   FakeNode lyon("lyon", {keys_.public_key});
-  lyon.knows_uploads = false;
+  lyon.node_level = Level{11};
   auto client = make(options({&lyon}));
-  Session& session = client->open({.role = Role::administrator}, {});
-  Answer refused;
-  std::optional<Errc> following;
-  session.send(too_large_for_a_frame(), [&](const Answer& answer) { refused = answer; });
-  session.send(Claim{ExamId{7}}, [&](const Answer& answer) { following = answer.code; });
-  ASSERT_TRUE(pump(*client, [&] { return following.has_value(); }));
-  EXPECT_EQ(refused.code, Errc::level_too_low);
-  EXPECT_NE(refused.text.find("needs level 9"), std::string::npos) << refused.text;
+  client->open({.role = Role::requester}, {});
+  ASSERT_TRUE(pump(*client, [&] { return !news_.empty(); }));
+  EXPECT_FALSE(client->is_connected());
+  EXPECT_EQ(news_[0].reason.code, Errc::wrong_version);
+  EXPECT_TRUE(client->trouble().contains("before 0.4.0")) << client->trouble();
+  EXPECT_TRUE(lyon.requests<Attach>().empty());
+}
+
+TEST_F(Clients, PassOverAnOldNodeButNotOneThatReplaysAnOldLog) {
+  FakeNode bordeaux("bordeaux", {keys_.public_key}), lyon("lyon", {keys_.public_key});
+  bordeaux.node_level = Level{};
+  lyon.node_level = level_min;
+  lyon.level = Level{3};
+  auto client = make(options({&bordeaux, &lyon}));
+  ASSERT_TRUE(pump(*client, [&] { return client->is_connected(); })) << client->trouble();
+  EXPECT_TRUE(connected_to(*client, "lyon"));
 }
 
 TEST_F(Clients, GoOnAtTheNextCentreWhenTheirNodeDies) {
@@ -523,19 +527,6 @@ TEST_F(Clients, SendAWholeQueryForTheirPersonAndKeepItsTextOutOfTheHistory) {
   std::filesystem::remove(wanted.history);
   EXPECT_NE(history.find("search"), std::string::npos);
   EXPECT_EQ(history.find("MARKED"), std::string::npos);
-}
-
-TEST_F(Clients, ReportThatAnOlderNodeDoesNotKnowAQuery) {
-  FakeNode lyon("lyon", {keys_.public_key});
-  lyon.knows_level_9 = false;
-  auto client = make(options({&lyon}));
-  std::vector<Errc> codes;
-  for (const QueryKind kind : {QueryKind::search, QueryKind::exams}) {
-    client->query(kind, std::string(200, 'x'),
-                  [&](const QueryReply& r) { codes.push_back(r.code); });
-  }
-  ASSERT_TRUE(pump(*client, [&] { return codes.size() == 2; }));
-  EXPECT_EQ(codes, (std::vector{Errc::unknown_command, Errc::too_large}));
 }
 
 TEST_F(Clients, AskACentreThatIsBehindWhatItKeeps) {

@@ -2,8 +2,8 @@
 #include <gtest/gtest.h>
 
 #include "messages/types/exam_number.hpp"
+#include "messages/types/protocol/assignment_events.hpp"
 #include "nodes/client/merged_lists.hpp"
-#include "nodes/client/older_nodes.hpp"
 #include "nodes/client/reader_rooms.hpp"
 #include "nodes/client/room_choice.hpp"
 
@@ -94,7 +94,16 @@ class TwoRooms : public ::testing::Test {
     event.mode = mode;
     event.index = index_ = next(index_);
     ReaderState& state = room == in_shared ? shared_ : local_;
-    state = state_after(state, {}, {event});
+    state.as_of = event.index;
+    state.is_in_contact = true;
+    if (kind == EventKind::reader_changed || kind == EventKind::session_attached) state.mode = mode;
+    if (is_taken_away(kind)) state.card = nullptr;
+    if (is_given(kind)) {
+      ExamCard card;
+      card.exam = exam;
+      card.state = kind == EventKind::read_offered ? ExamState::offered : ExamState::reading;
+      state.card = std::make_shared<const ExamCard>(std::move(card));
+    }
     rooms_.take_state(room, state, false);
     return rooms_.shows(room, event);
   }

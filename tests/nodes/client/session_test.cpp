@@ -15,8 +15,6 @@ class FakeLane : public Lane {
   BootTime now() const override { return clock; }
   LogIndex seen() const override { return LogIndex{77}; }
   void begin_anew(LogIndex index) override { anew = index; }
-  Level node_level() const override { return level; }
-  Level level = level_max;
   LogIndex anew;
   History& history() override { return none; }
   void renamed(SessionId from, Session&) override { renamed_from = from; }
@@ -26,6 +24,16 @@ class FakeLane : public Lane {
   History none;
   SessionId renamed_from;
 };
+
+/// The state that a node sends with this offer or acceptance.
+ReaderState holding(const Event& given) {
+  ExamCard card;
+  card.exam = given.exam;
+  card.epoch = given.epoch;
+  ReaderState state;
+  state.card = std::make_shared<const ExamCard>(std::move(card));
+  return state;
+}
 
 class SessionRules : public ::testing::Test {
  protected:
@@ -554,17 +562,6 @@ TEST_F(SessionRules, WhatNoNodeCanDecodeIsRefusedAndHoldsBackNothing) {
   EXPECT_FALSE(std::get<Claim>(all<ClientRequest>()[0].command).exam) << "nothing takes its number";
 }
 
-TEST_F(SessionRules, AParagraphThatAnOlderNodeDoesNotAnswerIsRefused) {
-  Errc told = Errc::ok;
-  live().send(TellResult{{7}, "urgentiste", std::string(300, 'x')},
-              [&](const Answer& a) { told = a.code; });
-  pass(2000_ms);
-  EXPECT_EQ(told, Errc::ok) << "a newer node may still answer";
-  lane_.level = {};
-  pass(2000_ms);
-  EXPECT_EQ(told, Errc::too_large);
-}
-
 TEST_F(SessionRules, HoldsForNineTenthsOfTheLeaseFromTheSendMark) {
   Session& session = live();
   const BootTime sent = lane_.clock;
@@ -594,7 +591,7 @@ TEST_F(SessionRules, HoldsANewExamOnlyByARenewalSentSince) {
   given.exam = ExamId{5};
   given.session = session.id();
   given.epoch = {0, 12};
-  session.on_cover({session.subscription(), LogIndex{}, LogIndex{12}, {given}});
+  session.on_cover({session.subscription(), LogIndex{}, LogIndex{12}, {given}, holding(given)});
   EXPECT_FALSE(session.holds()) << "the long lease was of another exam";
   ack(before, 300_s);
   EXPECT_FALSE(session.holds()) << "nor does a late answer count";
@@ -635,13 +632,13 @@ TEST_F(SessionRules, KnowsWhatItsReaderHasInHand) {
   given.exam = ExamId{5};
   given.session = session.id();
   given.epoch = {0, 12};
-  session.on_cover({session.subscription(), LogIndex{}, LogIndex{12}, {given}});
+  session.on_cover({session.subscription(), LogIndex{}, LogIndex{12}, {given}, holding(given)});
   EXPECT_EQ(session.exam(), ExamId{5});
   EXPECT_EQ(session.epoch(), (Epoch{0, 12}));
   Event over = given;
   over.kind = EventKind::offer_expired;
   over.index = LogIndex{13};
-  session.on_cover({session.subscription(), LogIndex{12}, LogIndex{13}, {over}});
+  session.on_cover({session.subscription(), LogIndex{12}, LogIndex{13}, {over}, ReaderState{}});
   EXPECT_FALSE(session.exam());
   EXPECT_EQ(events_.size(), 2u);
 }
@@ -654,7 +651,7 @@ TEST_F(SessionRules, DoesNotShowAsItsOwnWhatTheRoomTookFromItWhileItWasAway) {
   given.exam = ExamId{5};
   given.session = session.id();
   given.epoch = {0, 12};
-  session.on_cover({session.subscription(), LogIndex{}, LogIndex{12}, {given}});
+  session.on_cover({session.subscription(), LogIndex{}, LogIndex{12}, {given}, holding(given)});
   session.on_disconnected();
   session.on_connected();
   attach(2);  // its answer names no exam: the lease was over, somebody else was given it
@@ -705,9 +702,21 @@ TEST_F(SessionRules, TheNodesStateCountsAndNotItsEventsOrAnOldBatch) {
   session.on_cover({0, {}, {11}, {}, ReaderState{}});
   EXPECT_EQ(modes, (std::vector{ReaderMode::off, ReaderMode::away}));
   EXPECT_FALSE(session.exam());
-  session.on_cover({0, {12}, {13}, {offer}});  // of an older node
-  EXPECT_TRUE(session.reader_state()->is_offered());
-  EXPECT_EQ(session.mode(), ReaderMode::away);
+}
+
+TEST_F(SessionRules, TheEventsOfALongCoverWaitForTheStateInItsLastPart) {
+  Session& session = live();
+  Event offer;
+  offer.kind = EventKind::read_offered;
+  offer.index = LogIndex{12};
+  offer.exam = ExamId{5};
+  session.on_cover({0, {}, {11}, {}, ReaderState{}});
+  session.on_cover({0, {11}, {11}, {offer}});
+  EXPECT_TRUE(events_.empty());
+  session.on_cover({0, {11}, {11}, {offer}});  // again, after a reconnection
+  session.on_cover({0, {11}, {12}, {}, holding(offer)});
+  EXPECT_EQ(events_.size(), 1u);
+  EXPECT_EQ(session.exam(), ExamId{5});
 }
 
 TEST_F(SessionRules, AnIdleReaderNoticesASilentNode) {

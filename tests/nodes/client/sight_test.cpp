@@ -25,7 +25,7 @@ TEST(Sight, IsOfAllWhenTheNodeSaysSoAndNothingWasFiltered) {
   EXPECT_FALSE(seen(QueryKind::exams, all, "READY").all);
   EXPECT_FALSE(seen(QueryKind::exams, R"({"complete":true,"exams":[],"only_hospital":"a"})").all);
   EXPECT_FALSE(seen(QueryKind::exams, R"({"complete":false,"exams":[]})").all);
-  EXPECT_FALSE(seen(QueryKind::exams, R"({"exams":[]})").all) << "an older node";
+  EXPECT_FALSE(seen(QueryKind::exams, R"({"exams":[]})").all);
   EXPECT_FALSE(seen(QueryKind::exams, R"({"complete":true,"exams":[{"exam":"MRS-7K2Q"}]})").all);
 }
 

@@ -75,8 +75,9 @@ class Board:
         if "reader" not in me["roles"]:
             raise Refused("this token is not a reader's: create one with --role reader", "unauthorised")
         state = self.call("GET", "reader")[1]
-        if state.get("code") == "not_found":
-            raise Refused("this board is release 0.2.0 or older: upgrade it", "not_found")
+        # Every state has `is_submitted` since 0.4.0, and a reply with `code` is an error.
+        if state.get("code") == "not_found" or not state.keys() & {"code", "is_submitted"}:
+            raise Refused("this board runs a release before 0.4.0, and must be upgraded", "not_found")
         return me, state
 
     def has_service(self) -> bool:
