@@ -18,7 +18,7 @@ subscription::Replacement QueueView::update(const Event& event) {
 }
 
 void QueueView::show(const subscription::Subscriber& subscriber, FedTime at, Gap& gap) const {
-  // Clients of the first release name no session, and would take a view for new events.
+  // A subscriber asks for the view by naming any session.
   if (!subscriber.session) return;
   if (!topic_of(subscriber)) gap.view.reserve(exams_.size());
   for (const auto& [id, exam] : exams_) {

@@ -32,13 +32,12 @@ struct AccountChanges {
   std::string keys_digest;
   /// The people's keys. Absent while the request's `directory` or `keys_digest` is current.
   std::optional<std::vector<AccountKey>> keys;
-  bool more = false;                    ///< Further changed records follow.
-  std::vector<AccountRecord> accounts;  ///< Changed after the request's `after`, oldest first.
-  /// From level 10. With an account's key as the request's `phrases`, `accounts` has the pieces of
-  /// its phrases instead, in the order of their keys.
-  bool stores_phrases = false;
-  /// From level 11. If the request has `marks`, `accounts` includes the changed slots of marks.
-  bool stores_marks = false;
+  bool more = false;  ///< Further changed records follow.
+  /// Changed after the request's `after`, oldest first; with `marks`, also the slots of marks. With
+  /// an account's key as `phrases`, the pieces of its phrases instead, in the order of their keys.
+  std::vector<AccountRecord> accounts;
+  bool stores_phrases = true;  ///< Always true. A board of 0.4.0 shares no phrases without it.
+  bool stores_marks = true;    ///< Likewise for marks.
   /// With `marks`: the valid keys of boards, in hexadecimal.
   std::optional<std::vector<std::string>> board_keys;
 };

@@ -97,7 +97,7 @@ struct ReportRow {
   ReportVersion version;               ///< 0 if it is not a version of the exam's report. @tracked
   ReportKind kind = ReportKind::none;  ///< @tracked
   DirectoryName author;                ///< @tracked
-  PersonId author_id;                  ///< The author's id in the directory. @tracked @optional
+  PersonId author_id;                  ///< The author's id in the directory. @tracked
   DirectoryName site;                  ///< @tracked
   UtcTime at;                          ///< @tracked
   LogIndex index;                      ///< @tracked
@@ -105,7 +105,7 @@ struct ReportRow {
   bool settled = false;  ///< A late report was adopted or set aside. @tracked
   std::string text;
   /// If false, the text is stored as received, and invalid bytes are shown as U+FFFD.
-  /// @tracked @optional
+  /// @tracked
   bool is_utf8 = true;
   /// It was written for another patient, side or procedure, and is not sent. A hospital's user gets
   /// a notice in place of its text. @sparse @tracked
@@ -122,7 +122,7 @@ struct ReportRow {
   std::optional<bool> replaced = {};
   /// The length of the directory's `former` when it was signed. @sparse @tracked
   std::uint16_t revision = 0;
-  /// The id of its CDA document for the first recipient; level 11. @sparse @tracked
+  /// The id of its CDA document for the first recipient. @sparse @tracked
   std::string document_id = {};
   /// The label (group `report`) to show in place of `kind`, because of a cut.
   /// @board @optional @schema {"example": "sent_preliminary"}
@@ -175,8 +175,8 @@ struct DeliveryRow {
   UtcTime since;                                        ///< @tracked
   /// The hospital's answer; only its code if you may not see the patient. @tracked
   std::string detail;
-  bool preliminary = false;              ///< @sparse @tracked
-  std::optional<MessageKind> kind = {};  ///< An older node omits it. @tracked
+  bool preliminary = false;                      ///< @sparse @tracked
+  MessageKind kind = MessageKind::unrecognised;  ///< @tracked
   bool retrying = false;        ///< It has `failed`, and is still being sent. @sparse @tracked
   std::string patient_id = {};  ///< The patient number that it went under; only in an exam. @sparse
   Extras extras = {};
@@ -238,8 +238,8 @@ struct ExamDetail : ExamRow {
   std::vector<LinkedStudy> linked_studies;
   std::vector<UnmatchedStudy> candidate_studies;  ///< To link or to dismiss.
   std::vector<PriorStudy> prior_studies;          ///< Found in the PACS, newest first.
-  std::vector<PriorStudy> possible_priors;        ///< **May be another patient's.** @optional
-  /// When HL7 said "done", if the PACS had to confirm. @tracked @optional
+  std::vector<PriorStudy> possible_priors;        ///< **May be another patient's.**
+  /// When HL7 said "done", if the PACS had to confirm. @tracked
   UtcTime acquisition_reported_at;
   std::uint16_t protocol_version = 0;  ///< @tracked
   /// The latest version that the technologist acknowledged. @tracked
@@ -256,14 +256,13 @@ struct ExamDetail : ExamRow {
   std::vector<FindingRow> possible_findings = {};
   /// `received_at` in federation time. It never changes. @decimal
   Blank<FedTime> received_stamp;
-  UtcTime first_image_at;               ///< @tracked @optional
+  UtcTime first_image_at;               ///< @tracked
   UtcTime signed_at;                    ///< @tracked
   UtcTime delivered_at;                 ///< @tracked
   std::vector<ReportRow> reports;       ///< @tracked
   std::vector<DeliveryRow> deliveries;  ///< @tracked
   std::vector<TimelineRow> timeline;    ///< @tracked
   using ExamRow::checked;
-  using ExamRow::facts;
   using ExamRow::withheld;
   /// For the duty head: the readers that `direct` accepts now. @no_api
   std::optional<std::vector<DirectoryName>> assignable_readers;
@@ -288,16 +287,14 @@ struct ExamDetail : ExamRow {
   using ExamRow::stored_changes;
   /// With the flag `unacked_change`: the clinical text that `ack_change` acknowledges. @sparse
   std::vector<std::string> new_texts;
-  std::vector<std::string> new_texts_english;  ///< The same with English labels. @sparse
-  /// The regulator's answers with the protocol; absent below level 11.
-  std::optional<std::vector<CheckRow>> checklist;
+  std::vector<std::string> new_texts_english;      ///< The same with English labels. @sparse
+  std::vector<CheckRow> checklist;                 ///< The regulator's answers with the protocol.
   bool checklist_outdated = false;                 ///< The hospital has said more since. @sparse
   std::optional<std::vector<CheckAdvice>> checks;  ///< With `role=regulator`. @board @optional
-  EstablishmentId establishment_id;                ///< @tracked @optional
+  EstablishmentId establishment_id;                ///< @tracked
   /// The hospital has said that all images are there, perhaps without their count. @sparse @tracked
   bool images_complete = false;
-  /// In an open review, from level 12 on.
-  std::optional<CountersignDraft> countersign;
+  std::optional<CountersignDraft> countersign;  ///< In an open review.
   std::vector<RegionRow> regions;  ///< Of a split exam. `reports` has them as one text. @sparse
   /// Of a split exam: the text from which a correction starts, with its addenda. @sparse
   std::string whole_text;

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "messages/replies/action.hpp"
-#include "messages/replies/released_facts.hpp"
 #include "messages/replies/reply.hpp"
 #include "messages/replies/waits.hpp"
 #include "messages/types/exam.hpp"
@@ -75,7 +74,7 @@ struct ExamRow {
   /// @schema {"items": {"type": "string", "example": "critical"}}
   std::vector<std::string> flags;
   /// The number of unread messages by addressee. An addressee without any is left out.
-  /// @tracked @optional @schema {"type": "object", "properties": {
+  /// @tracked @schema {"type": "object", "properties": {
   /// "requester": {"type": "integer"}, "technologist": {"type": "integer"},
   /// "regulator": {"type": "integer"}, "reader": {"type": "integer"},
   /// "duty_head": {"type": "integer"}}}
@@ -110,12 +109,11 @@ struct ExamRow {
   LogIndex result_index;
   /// Its reader has signed and is free, and the report waits for a colleague. @sparse @tracked
   bool submitted = false;
-  /// With a due wait or a pending instruction: the number to call at the hospital. @optional
+  /// With a due wait or a pending instruction: the number to call at the hospital.
   std::string phone;
   std::optional<Withheld> withheld;
-  /// For programs of release 0.2.0: inputs of that release's rules, such as `question_open`, for
-  /// the person who asks. Use `checked` instead. @no_api
-  std::optional<std::vector<Fact>> facts;
+  /// In a list, unless withheld: a regulator's question is unanswered. @no_api @sparse
+  bool question_open = false;
   /// If the query names a `role`: what the room accepts now from the person who asks. @no_api
   std::optional<CheckedActions> checked;
   /// The commands that you may send for the exam, as far as this reply shows. @board
@@ -149,8 +147,9 @@ inline constexpr const char* in_progress_flag = "in_progress";
 struct ExamList {
   LogIndex as_of;
   bool complete = true;      ///< False if more than 1,000 exams match.
-  std::size_t matching = 0;  ///< The number of exams that match, listed or not. @optional
-  /// Their numbers by urgency, then by state. @optional
+  std::size_t matching = 0;  ///< The number of exams that match, listed or not.
+  /// Their numbers by urgency, then by state. A list that joins two rooms may lack them.
+  /// @optional
   std::map<Urgency, std::map<ExamState, std::uint32_t>> counts;
   std::vector<ExamRow> exams;
   std::optional<std::string> only_hospital;  ///< Set if the caller sees only this hospital's exams.

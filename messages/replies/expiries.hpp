@@ -32,7 +32,7 @@ struct Expiry {
   ExpiryKind kind = ExpiryKind::unrecognised;
   std::string subject;      ///< A person, program, agreement, calendar, feed, hospital or centre.
   std::string detail;       ///< Such as a key's id, or a privilege's modalities.
-  UtcTime until;            ///< Empty for a certificate below level 12.
+  UtcTime until;            ///< Empty if a certificate's date is not recorded.
   std::string id = {};      ///< Names it in an extension; empty if it cannot be extended.
   PersonId person_id = {};  ///< Its owner; 0 if it has none.
   bool alerts = false;      ///< The service depends on it, so it raises a ticket.

@@ -15,7 +15,7 @@ struct FaultReport {
   bool slowed = false;            ///< A board is slowing the key that sends this. @sparse
   EstablishmentId hospital = {};  ///< An internal error kept its order from being sent. @sparse
   std::string order = {};         ///< That order's number. @sparse
-  /// From a board or gateway, each second: it replaces the previous list. Level 11.
+  /// From a board or gateway, each second: it replaces the previous list.
   std::optional<std::vector<HealthFinding>> health = {};
 };
 

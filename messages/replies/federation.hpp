@@ -31,8 +31,7 @@ struct FederationCentre {
   bool is_leader = false;
   bool degraded = false;  ///< Its site lead has declared reduced capacity.
   /// The round trip of the idle link from `served_by`, measured on the nodes' own frames. Null for
-  /// `served_by` itself, and for a centre that does not answer or is of a release that does not
-  /// measure it.
+  /// `served_by` itself, and for a centre that does not answer.
   /// @schema {"type": "integer", "nullable": true}
   Nullable<Millis> round_trip_ms;
   /// The centre that relays the frames of `served_by`; empty if they go directly.
@@ -85,7 +84,7 @@ struct FederationState {
   /// False if `served_by` is cut off. Its counts, and what it says of other centres, are then
   /// outdated.
   bool in_service = false;
-  LocalRoom local_room;    ///< Of `served_by`. @optional
+  LocalRoom local_room;    ///< Of `served_by`.
   int recent_minutes = 0;  ///< How far back `flows` and `latest` reach.
   std::vector<FederationCentre> centres;
   std::vector<FederationWaiting> waiting;  ///< One row for each urgency, P0 first.

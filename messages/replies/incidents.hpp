@@ -37,8 +37,8 @@ enum class DeliveryProblem : std::uint8_t {
 std::string_view name_of(DeliveryProblem value);
 
 struct DeliveryIncident : ExamIncident, DeliveryRow {
-  DeliveryProblem reason = DeliveryProblem::unrecognised;  ///< @optional
-  std::string phone;                                       ///< The hospital's. @optional
+  DeliveryProblem reason = DeliveryProblem::unrecognised;
+  std::string phone;  ///< The hospital's.
 };
 
 /// @inline
@@ -57,7 +57,7 @@ struct StoredIncident {
   Blank<Urgency> urgency;
   DirectoryName establishment;
   UtcTime since;
-  std::string phone;  ///< The hospital's. @optional
+  std::string phone;  ///< The hospital's.
   /// Added by `vigie`, which also asks the centres that are out of service. @no_api
   std::optional<DirectoryName> site = {};
   Extras extras = {};
@@ -66,9 +66,9 @@ struct StoredIncident {
 /// @inline
 struct TaskIncident {
   ExamNumber exam;
-  DirectoryName establishment;  ///< @optional
+  DirectoryName establishment;
   std::optional<Urgency> urgency;
-  std::string phone;  ///< The hospital's. @optional
+  std::string phone;  ///< The hospital's.
   TaskKind task = TaskKind::none;
   UtcTime due_at;
   bool overdue = false;
@@ -88,8 +88,8 @@ struct MovedIncident {
 /// @inline
 struct CentreIncident {
   std::string site;
-  bool in_service = true;  ///< @optional
-  bool reachable = true;   ///< The same as `in_service`.
+  bool in_service = true;
+  bool reachable = true;  ///< The same as `in_service`.
   bool draining = false;
   std::uint32_t closed_posts = 0;
   bool degraded = false;
@@ -196,7 +196,6 @@ struct Incidents {
   std::vector<TaskIncident> tasks;      ///< Support's tasks, and those from an outage or a change.
   std::vector<CentreIncident> centres;  ///< Centres in trouble.
   /// Refused HL7 messages, until they get through, a regulator dismisses them or a day has passed.
-  /// @optional
   std::vector<RefusedMessage> refused;
   std::vector<LinkIncident> links;  ///< HL7 links that fail, or soon will. @sparse
   /// Keys that exceeded their budget in the last minute, at most 16 for each centre. @sparse
@@ -204,9 +203,8 @@ struct Incidents {
   /// Likewise, hospitals whose HL7 feeds had a backlog for over 5 seconds. @sparse
   std::vector<SlowedHospital> slowed_hospitals;
   std::vector<HealthFinding> findings;  ///< Of disks, certificates, boards and gateways. @sparse
-  /// The waits that are due. A node of an earlier release omits the key.
-  std::optional<std::vector<WaitGroup>> waits;
-  std::optional<IdleExams> idle;  ///< A node of an earlier release omits the key.
+  std::vector<WaitGroup> waits;         ///< Those that are due.
+  IdleExams idle;
   std::vector<TableUse> filling;  ///< The tables that are nearly full. @sparse
   /// Only in a local room. Unsigned exams whose transfer to the shared room has not ended.
   std::optional<std::vector<MovedIncident>> moved;
@@ -222,7 +220,7 @@ struct Incidents {
 
 struct FeedList {
   UtcTime now;
-  /// At most 1,000, those in trouble first. Absent if a node of an earlier release answers.
+  /// At most 1,000, those in trouble first. Absent for a user who is confined to one hospital.
   std::optional<std::vector<FeedRow>> feeds;
   std::vector<DeliveryIncident> deliveries;  ///< As in `incidents`.
 };

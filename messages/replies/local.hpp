@@ -60,16 +60,16 @@ struct Outstanding {
 
 struct LocalRoom {
   LocalState state = LocalState::closed;
-  UtcTime since;                    ///< Of this state. @optional
-  UtcTime shared_as_of;             ///< The time of the centre's copy of the shared room. @optional
-  std::size_t exams = 0;            ///< The number of exams in the local room. @optional
-  std::size_t stored_messages = 0;  ///< HL7 messages that wait for the shared room. @optional
-  DirectoryName confirmed_by;       ///< @optional
+  UtcTime since;                    ///< Of this state.
+  UtcTime shared_as_of;             ///< The time of the centre's copy of the shared room.
+  std::size_t exams = 0;            ///< The number of exams in the local room.
+  std::size_t stored_messages = 0;  ///< HL7 messages that wait for the shared room.
+  DirectoryName confirmed_by;
   /// Why the centre cannot work alone: `level_too_low`, `out_of_federation`, `disk_stalled` or
-  /// `journal_unusable`; empty if it can. @optional
+  /// `journal_unusable`; empty if it can.
   std::string unavailable;
-  std::size_t waiting = 0;  ///< Those of `exams` that wait for a regulator or a reader. @optional
-  bool frozen = false;  ///< By a quarantine: nobody can read its exams before the rejoin. @optional
+  std::size_t waiting = 0;  ///< Those of `exams` that wait for a regulator or a reader.
+  bool frozen = false;      ///< By a quarantine: nobody can read its exams before the rejoin.
   std::optional<bool> may_confirm = {};  ///< Only in `local`: whether you may open it now.
   std::optional<bool> may_return =
       {};  ///< Only in `local`: whether you may ask for the return now.

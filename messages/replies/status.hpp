@@ -82,7 +82,7 @@ struct CentreStatus {
   std::uint32_t undelivered = 0;         ///< Its pending deliveries.
   Millis oldest_undelivered_ms;          ///< Time since the oldest of those reports was signed.
   bool archive_complete = true;          ///< It has all closed exams.
-  /// The last `erasure_index` that it has removed from its files. @optional
+  /// The last `erasure_index` that it has removed from its files.
   LogIndex erased_index;
   bool intake_stopped = false;     ///< Its disk is full.
   std::string version;             ///< Its release and commit, such as `0.1.0+ae0fd97`.
@@ -94,10 +94,10 @@ struct CentreStatus {
   Membership wanted = Membership::founding;  ///< Its requested membership.
   bool in_service = false;                   ///< Its own proposals commit.
   ServiceProblem service_problem = ServiceProblem::none;
-  std::string via;  ///< The centre that relays between it and the leader. @optional
+  std::string via;                         ///< The centre that relays between it and the leader.
   std::optional<std::string> halted_hash;  ///< Of the entry at `halted_at`.
   std::string quarantine;                  ///< The reason.
-  /// Of another centre, unless that is silent or runs an earlier release.
+  /// Of another centre, unless that is silent.
   std::optional<LocalRoom> local_room;
   Extras extras;
 };
@@ -152,25 +152,25 @@ struct Status {
   std::string served_by;    ///< The centre that answered.
   bool has_leader = false;  ///< A leader is necessary for service, but not sufficient.
   bool in_service = false;  ///< Its own proposals commit. If false, the rest may be outdated.
-  LocalRoom local_room;     ///< Of `served_by`. @optional
-  LogIndex erasure_index;   ///< Of the latest erasure; 0 if there is none. @optional
+  LocalRoom local_room;     ///< Of `served_by`.
+  LogIndex erasure_index;   ///< Of the latest erasure; 0 if there is none.
   /// The membership change that waits for more running voters. Only the leader knows it.
   std::string members_wait;
   /// Days that all calendars still cover; -1 if there are none. @schema {"type": "integer"}
   std::int64_t calendars_days = -1;
   std::vector<EndingKey> keys_ending;  ///< People whose last key expires within 14 days.
-  ClockStatus clock;                   ///< @optional
+  ClockStatus clock;
   DutyStatus duty;
   std::vector<std::string> overflowing;  ///< Groups whose overflow is open.
   std::vector<CentreStatus> sites;
   /// A row goes when a message is accepted, or after ten minutes.
   std::vector<HospitalAttempts> hospitals_trying;
   /// Most dangerous first, for those who may ask for `incidents`. A local room contributes its 16
-  /// most urgent waiting exams and changes of side. @optional
+  /// most urgent waiting exams and changes of side.
   std::vector<Outstanding> outstanding;
   std::optional<IdleExams> idle;  ///< Only with the argument `idle`. @no_api
   /// What ends soon or has ended. Users who do not run the service get only their own.
-  std::optional<std::vector<Expiry>> expiries;
+  std::vector<Expiry> expiries;
   std::optional<std::vector<Problem>> problems;  ///< Added by `vigie`. @no_api
   std::optional<UtcTime> now;                    ///< @board
   Extras extras;

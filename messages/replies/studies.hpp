@@ -22,10 +22,10 @@ struct FindingRow {
   bool raised = false;  ///< It raised the urgency.
   UtcTime at;
   /// **Only `negative` means that nothing was found.**
-  /// @optional @values positive negative doubt unknown
+  /// @values positive negative doubt unknown
   Verdict verdict = Verdict::none;
-  std::string subject;      ///< The code of what the engine looked for. @optional
-  std::string value;        ///< The engine's own words. @optional
+  std::string subject;      ///< The code of what the engine looked for.
+  std::string value;        ///< The engine's own words.
   std::string caveat = {};  ///< Of a possible one, what is in doubt: `patient` or `exam`. @sparse
   Extras extras = {};
 };

@@ -121,7 +121,7 @@ struct CriticalRow {
   DirectoryName by = {};  ///< Who phoned or acknowledged; empty for a feed.
   std::string told = {};  ///< Who was phoned; empty for an acknowledgement.
   UtcTime at = {};        ///< Empty if the time was not recorded.
-  std::vector<CriticalMarkRow> marks = {};  ///< Oldest first; from level 12 on. @optional
+  std::vector<CriticalMarkRow> marks = {};  ///< Oldest first.
   Extras extras = {};
 };
 

@@ -1,6 +1,6 @@
 // The roles and states in which each action can occur at all. This is not a rule, and limits no
-// action that a node has checked. It serves where there is no such reply: the API's released key
-// `allows`, a console's help and hints, and a node of release 0.2.0 or earlier.
+// action that a node has checked. It serves where there is no such reply: the API's key `allows`,
+// and a console's help and hints.
 #include <algorithm>
 #include <set>
 
@@ -33,11 +33,8 @@ bool marked(const Situation& s) {
 bool is_original(const Situation& s) { return s.exam.parent.empty(); }
 bool has_unread(const Situation& s) { return unread_count(s.exam, s.role) > 0; }
 bool has_question(const Situation& s) {
-  // A list without a role has neither checked actions nor details. Release 0.3.0 sends no facts.
-  if (s.exam.facts && std::ranges::contains(*s.exam.facts, replies::Fact::question_open))
-    return true;
-  return s.exam.state == ExamState::needs_info || s.checked(replies::ActionName::provide_info) ||
-         (s.details && open_question(*s.details));
+  return s.exam.state == ExamState::needs_info || s.exam.question_open ||
+         s.checked(replies::ActionName::provide_info) || (s.details && open_question(*s.details));
 }
 bool has_identity_to_confirm(const Situation& s) {
   return s.exam.has(TaskKind::identity) && s.checked(replies::ActionName::same_patient);
@@ -177,9 +174,9 @@ bool is_users_exam(const Situation& s) {
          });
 }
 
-bool fits_outline(replies::ActionName action, const Situation& s, ExamState state) {
+bool fits_outline(replies::ActionName action, const Situation& s) {
   const auto occasion = outline_of(action).occasion;
-  return permits(action, s.role, state) && (!occasion || occasion(s));
+  return permits(action, s.role, s.exam.state) && (!occasion || occasion(s));
 }
 
 }  // namespace
@@ -188,25 +185,6 @@ bool permits(replies::ActionName action, Role role, std::optional<ExamState> sta
   return std::ranges::any_of(outline_of(action).permissions, [&](const Permission& one) {
     return one.roles.contains(role) && (!state || States{one.states}.contains(*state));
   });
-}
-
-bool is_likely(replies::ActionName action, const Situation& s) {
-  using enum replies::ActionName;
-  const ExamState state =
-      s.details && s.details->archived == true ? ExamState::closed : s.exam.state;
-  const bool awaits_images = state == ExamState::protocolled || state == ExamState::acquiring;
-  if (!fits_outline(action, s, state)) return false;
-  if (s.role == Role::reader && !is_users_exam(s))
-    return action == tell_result || action == sign || action == post_message;
-  if (action == pin || action == unpin) return s.exam.has(ExamFlag::pinned) == (action == unpin);
-  const bool has_begun = is_original(s) && (s.exam.ready_at || state == ExamState::acquiring);
-  if (action == cancel || action == ask_cancel) return has_begun == (action == ask_cancel);
-  if (action == keep || action == give) return s.exam.has(TaskKind::hand_over);
-  if (action == ack_protocol) return s.details->protocol_acked < s.details->protocol_version;
-  if (action == acquisition_started) return state == ExamState::protocolled;
-  if (action == acquisition_partial) return s.details->images > 0;
-  if (action == record_dose) return s.exam.ready_at && !awaits_images && state != ExamState::held;
-  return action != acquisition_complete || awaits_images;
 }
 
 std::vector<std::string> allowed_commands(Situation s, Set<Role> roles) {
@@ -220,7 +198,7 @@ std::vector<std::string> allowed_commands(Situation s, Set<Role> roles) {
     s.role = static_cast<Role>(number);
     if (!roles.contains(s.role) || (s.role == Role::reader && !is_users_exam(s))) continue;
     for (const ActionDefinition& row : action_table()) {
-      if (!std::ranges::contains(unlisted, row.name) && fits_outline(row.name, s, s.exam.state))
+      if (!std::ranges::contains(unlisted, row.name) && fits_outline(row.name, s))
         commands.insert(row.command);
     }
   }

@@ -119,10 +119,7 @@ std::vector<ActionDefinition> action_rows() {
     return FieldDefinition{key, FieldKind::text, limits::name_bytes};
   };
   const auto paragraph = [](std::string_view key) {
-    return FieldDefinition{.key = key,
-                           .kind = FieldKind::long_text,
-                           .bytes_max = limits::paragraph_bytes,
-                           .is_paragraph = true};
+    return FieldDefinition{key, FieldKind::long_text, limits::paragraph_bytes};
   };
   const auto choice = [](std::string_view key, Names (*options)(const Situation&),
                          std::string_view only_for = {}) {

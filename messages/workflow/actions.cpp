@@ -4,18 +4,12 @@
 #include <optional>
 #include <utility>
 
-#include "messages/types/base/limits.hpp"
-
 namespace vigie::presentation {
 namespace {
-
-/// An older node does not state its level. It refuses what its level does not know.
-std::uint32_t level_of(const Situation& s) { return s.exam.checked ? s.exam.checked->level : 10; }
 
 replies::ActionField field_of(const FieldDefinition& definition, const Situation& s) {
   replies::ActionField field{std::string(definition.key), definition.kind, definition.bytes_max,
                              definition.is_optional};
-  if (definition.is_paragraph && level_of(s) < 10) field.max_bytes = limits::name_bytes;
   // A thousand rows would each repeat the readers' names.
   if (definition.options && (s.details || definition.kind != replies::FieldKind::reader)) {
     field.options = definition.options(s);
@@ -28,8 +22,6 @@ replies::ActionField field_of(const FieldDefinition& definition, const Situation
 /// Nothing if a required field has no valid value.
 std::optional<replies::Action> action_of(const ActionDefinition& row, const Situation& s) {
   replies::Action action{row.name, command_name(row.command), row.fixed, {}, row.is_dangerous};
-  if (row.command == CommandNumber::record_dose && level_of(s) < 11)
-    action.command = command_name(CommandNumber::acquisition_complete);
   const replies::CheckedAction* checked = s.checked(row.name);
   if (row.shown) action.fixed.update(row.shown(s));
   for (const FieldDefinition& definition : row.fields) {
@@ -67,7 +59,7 @@ std::vector<replies::Action> valid_actions(const Situation& s) {
     const bool needs_details = row.name == ack_protocol || row.name == acquisition_partial ||
                                row.command == CommandNumber::settle_late;
     if ((needs_details && !s.details) || (row.name == read_here && !s.has_local_room)) continue;
-    if (s.exam.checked ? !s.checked(row.name) : !is_likely(row.name, s)) continue;
+    if (!s.checked(row.name)) continue;
     if (std::ranges::contains(actions, row.name, &replies::Action::name)) continue;
     if (auto action = action_of(row, s)) actions.push_back(std::move(*action));
   }

@@ -38,7 +38,6 @@ struct FieldDefinition {
   bool is_optional = false;
   /// If set, the field is asked only when the action's first field has this value.
   std::string_view only_for = {};
-  bool is_paragraph = false;  ///< below level 10 it takes only limits::name_bytes
 };
 
 /// How an action is typed in a console: the word, the exam's number, then the fields in order.
@@ -80,8 +79,6 @@ std::vector<replies::Action> valid_actions(const Situation& situation);
 // action_outline.cpp
 /// Whether the role can ever have the action in that state or, without one, in any state.
 bool permits(replies::ActionName action, Role role, std::optional<ExamState> state = {});
-/// For an older node, which checks no actions. In doubt an action is offered, and the room decides.
-bool is_likely(replies::ActionName action, const Situation& situation);
 /// The API's older `allows`: the commands whose permission and occasion hold for one of `roles`, in
 /// the order of their numbers, then close_task if there is a task. The room may still refuse them.
 std::vector<std::string> allowed_commands(Situation situation, Set<Role> roles);

@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t named_expiries_max = 5;
 
-/// Nothing for a certificate or a calendar, whose problems also come from nodes up to 0.3.0.
+/// Nothing for a certificate or a calendar, whose problems come from the findings and the status.
 std::optional<ProblemKind> problem_of_expiry(const replies::Expiry& row, UtcTime now) {
   using Kind = replies::ExpiryKind;
   if (row.kind == Kind::certificate || row.kind == Kind::calendar) return std::nullopt;
@@ -22,19 +22,6 @@ std::optional<ProblemKind> problem_of_expiry(const replies::Expiry& row, UtcTime
   if (row.kind == Kind::agreement) return ProblemKind::agreement_ends;
   const bool is_right = row.kind == Kind::qualification || row.kind == Kind::privilege;
   return is_right ? ProblemKind::right_ends : ProblemKind::key_ends;
-}
-
-/// A node up to 0.3.0 lists only keys.
-std::vector<replies::Expiry> expiries_in(const replies::Status& status) {
-  if (status.expiries) return *status.expiries;
-  std::vector<replies::Expiry> rows;
-  for (const replies::EndingKey& key : status.keys_ending) {
-    rows.push_back({replies::ExpiryKind::key, key.person, std::to_string(key.id.value),
-                    UtcTime{key.until_ms}});
-    rows.back().alerts = true;
-  }
-  std::ranges::stable_sort(rows, {}, &replies::Expiry::until);
-  return rows;
 }
 
 std::string more_expiries_text(ProblemKind kind, std::size_t count, Language language) {
@@ -54,7 +41,7 @@ std::string more_expiries_text(ProblemKind kind, std::size_t count, Language lan
 std::vector<replies::Problem> expiry_problems(const replies::Status& status, UtcTime now,
                                               Language language) {
   std::map<ProblemKind, std::vector<replies::Expiry>> by_kind;
-  for (const replies::Expiry& row : expiries_in(status)) {
+  for (const replies::Expiry& row : status.expiries) {
     if (const auto kind = problem_of_expiry(row, now)) by_kind[*kind].push_back(row);
   }
   std::ranges::reverse(by_kind[ProblemKind::expired]);  // the latest matter most

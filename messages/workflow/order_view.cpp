@@ -218,7 +218,7 @@ std::vector<std::string> take_change_lines(Arrangement& view) {
 /// Every concern gets a line, if only its name.
 /// @param lacks_record A hazard has stopped the exam without a record among the changes.
 void describe_stop(Concerns concerns, Arrangement& view, bool lacks_record = false) {
-  if (concerns == Concerns{}) {  // below level 10, the room does not say why
+  if (concerns == Concerns{}) {  // a stop from below level 10 has none
     view.stop = take_change_lines(view);
     return;
   }

@@ -31,8 +31,6 @@ PROBLEM(link_relayed, warning, engineer, all, network, "vigielinkrelayed",
   "{0}: relayed through {1} because a link is broken; do not stop {1}", "{0} : relayé par {1}, à ne pas arrêter")
 PROBLEM(peer_refused, warning, engineer, all, runbook, "vigieremovedcentreruns",
   "a refused node keeps connecting (centre: {0})", "un nœud refusé tente de se connecter (centre : {0})")
-PROBLEM(old_release, warning, engineer, all, runbook, "runbook-upgrade.md",
-  "{0} runs an older release that can miss a cut-off centre: check that no LAG keeps growing", "{0} : ancienne version")
 
 // Working alone. The command line adds the local room's contents to the first five.
 PROBLEM(awaits_confirmation, page, both, centre, alone, "vigieawaitsconfirmation",
@@ -48,7 +46,8 @@ PROBLEM(local_room_closing, warning, engineer, centre, runbook, "runbook-working
 PROBLEM(local_room_unusable, page, both, centre, log, "vigielocalroomunusable",
   "{0}: the journal of its local room cannot be used", "{0} : salle locale illisible, ses examens ne sont pas lus")
 PROBLEM(cannot_work_alone, ticket, engineer, centre, network, "vigiecutoff",
-  "{0}: it cannot work alone, because the federation is below level 9", "{0} : autonomie impossible avant le niveau 9")
+  "{0}: it cannot work alone: its data is below level 12, and rises once a quorum runs 0.4.0 or later",
+  "{0} : autonomie impossible, ses données attendent le niveau 12 (il faut une majorité en version 0.4.0 ou ultérieure)")
 
 // Disks, clocks and expiries.
 PROBLEM(disk_full, page, engineer, centre, disk, "runbook-disk-full.md",

@@ -20,20 +20,13 @@ constexpr Millis clock_offset_max = 500_ms;
 /// After five minutes a deputy has taken over, if there is one.
 constexpr Millis duty_lost_max = 7_min;
 
-ServiceProblem service_problem(const replies::CentreStatus& row) {
-  if (!row.extras.lacks("service_problem")) return row.service_problem;
-  if (row.mode == CentreMode::connected) return ServiceProblem::none;
-  if (row.mode == CentreMode::quarantined) return ServiceProblem::quarantined;
-  return row.mode == CentreMode::halted ? ServiceProblem::halted : ServiceProblem::unreachable;
-}
-
 std::string clock_offset_text(Millis ahead) {
   return duration_text({std::max(ahead.value, -ahead.value)}) +
          (ahead > 0_ms ? " ahead of" : " behind");
 }
 
-/// Only where the waits are unknown: for a node of an earlier release, and for the summary of
-/// another centre's local room.
+/// Only where the waits are unknown: without the incidents, and for the summary of another centre's
+/// local room.
 bool waits_too_long(Urgency urgency, Millis wait, Millis p1_max) {
   return urgency <= Urgency::p1 && wait > (urgency == Urgency::p0 ? 5_min : p1_max);
 }
@@ -69,14 +62,13 @@ struct ProblemSearch {
 
   void check_service() {
     const std::string& here = status.served_by;
-    if (!is_in_service(status)) {
+    if (!status.in_service) {
       const bool is_open = status.local_room.state == LocalState::open;
       add_at(no_service, here,
              std::string(status.has_leader ? ": " : " (NO LEADER): ") +
                  (is_open ? "only its local room accepts requests" : "it accepts no requests"));
     }
-    check_local_room(here, status.local_room, is_in_service(status));
-    if (status.extras.lacks("in_service")) add_at(old_release, here);
+    check_local_room(here, status.local_room, status.in_service);
     if (!status.members_wait.empty()) add_at(members_wait, {}, status.members_wait);
     for (const replies::HospitalAttempts& row : status.hospitals_trying) {
       const std::string& name = row.establishment.empty() ? row.feed : row.establishment;
@@ -87,7 +79,7 @@ struct ProblemSearch {
   }
 
   void add_outage(const replies::CentreStatus& row) {
-    switch (service_problem(row)) {
+    switch (row.service_problem) {
       case ServiceProblem::unreachable:
         return add_at(node_down, row.site);
       case ServiceProblem::no_leader:
@@ -136,8 +128,7 @@ struct ProblemSearch {
   void check_clocks() {
     std::vector<std::pair<Millis, std::string>> clocks;
     for (const replies::CentreStatus& row : status.sites) {
-      if (service_problem(row) != ServiceProblem::unreachable &&
-          row.mode != CentreMode::unreachable)
+      if (row.service_problem != ServiceProblem::unreachable && row.mode != CentreMode::unreachable)
         clocks.emplace_back(row.clock_ahead_ms, row.site);
     }
     if (clocks.empty()) return;
@@ -255,7 +246,7 @@ struct ProblemSearch {
   }
 
   void check_incidents(const replies::Incidents& all) {
-    if (all.idle && all.idle->count > 0) add_idle(*all.idle);
+    if (all.idle.count > 0) add_idle(all.idle);
     for (const auto& row : all.filling)
       add(table_filling, row.table, {}, fmt::format("{} / {}", row.used, row.limit));
     for (const auto& row : all.deliveries) check_delivery(row, {});
@@ -299,13 +290,12 @@ std::vector<replies::Problem> problems(const ProblemFacts& facts, Language langu
   search.check_clocks();
   search.check_dates();
   const auto& local = facts.local_incidents;
-  const bool has_waits = facts.incidents && facts.incidents->waits,
-             has_local_waits = local && local->waits;
-  search.check_staff(has_waits);
-  if (has_waits) search.check_waits(*facts.incidents->waits, {});
-  if (has_local_waits) search.check_waits(*local->waits, status.served_by);
-  for (const auto& row : status.outstanding) search.check_outstanding(row, has_local_waits);
-  if (!facts.incidents) search.add_at(ProblemKind::list_incomplete, status.served_by);
+  search.check_staff(facts.incidents.has_value());
+  if (facts.incidents) search.check_waits(facts.incidents->waits, {});
+  if (local) search.check_waits(local->waits, status.served_by);
+  for (const auto& row : status.outstanding) search.check_outstanding(row, local.has_value());
+  if (!facts.incidents && facts.may_list_incidents)
+    search.add_at(ProblemKind::list_incomplete, status.served_by);
   if (facts.incidents) search.check_incidents(*facts.incidents);
   if (local) {
     for (const auto& row : local->deliveries) search.check_delivery(row, status.served_by);
@@ -324,17 +314,8 @@ std::string duration_text(Millis span) {
   return span < 48_h ? in(1_h, " h") : in(24_h, " days");
 }
 
-bool is_in_service(const replies::Status& status) {
-  if (!status.extras.lacks("in_service")) return status.in_service;
-  for (const replies::CentreStatus& row : status.sites) {
-    const bool is_own = row.site == status.served_by;
-    if (is_own && !is_in_service(row)) return false;
-  }
-  return status.has_leader;
-}
-
 bool is_in_service(const replies::CentreStatus& centre) {
-  return service_problem(centre) == ServiceProblem::none;
+  return centre.service_problem == ServiceProblem::none;
 }
 
 bool has_local_work(const replies::LocalRoom& local) {

@@ -1,5 +1,5 @@
 // The one list of problems. `status`, `doctor`, `incidents`, the metric vigie_problem and the board
-// all compute it here from a node's replies, so they agree, also about a node of an older release.
+// all compute it here from a node's replies, so they agree.
 #pragma once
 
 #include <cstdint>
@@ -24,12 +24,13 @@ ProblemKind problem_kind(std::string_view name);
 
 struct ProblemFacts {
   replies::Status status;
-  std::optional<replies::Incidents> incidents;  ///< nothing: the query has failed
+  std::optional<replies::Incidents> incidents;  ///< nothing: the query has failed or was refused
   UtcTime now;
   std::optional<replies::Incidents> local_incidents = {};  ///< of `served_by`'s local room
+  bool may_list_incidents = true;  ///< false: the key may not ask, so their absence is no problem
 };
 
-/// Most severe first. Never empty if the node is out of service or `incidents` is missing.
+/// Most severe first. Never empty if the node is out of service or the query has failed.
 std::vector<replies::Problem> problems(const ProblemFacts& facts,
                                        Language language = Language::english);
 
@@ -45,8 +46,6 @@ replies::Problem describe_problem(ProblemKind kind, const std::string& subject,
 /// The kind for an alert's name, if only Prometheus can detect it.
 std::optional<ProblemKind> prometheus_only_kind(std::string_view alert);
 
-/// Of the centre that answered. For an older release, its leader and modes stand in.
-bool is_in_service(const replies::Status& status);
 bool is_in_service(const replies::CentreStatus& centre);
 /// The centre awaits a confirmation, or has a local room or stored messages.
 bool has_local_work(const replies::LocalRoom& local);

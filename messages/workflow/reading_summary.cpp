@@ -56,8 +56,7 @@ class ReadingSummary {
     for (const auto& one : exchanges_of(exam))
       add(spaced({"Hospital's answer", one.question}), one.answer);
     add("Protocol", listed({exam.protocol, exam.instructions}));
-    for (const auto& one : exam.checklist.value_or(std::vector<replies::CheckRow>()))
-      add("Checklist, " + one.item, one.answer);
+    for (const auto& one : exam.checklist) add("Checklist, " + one.item, one.answer);
     for (const auto& one : exam.to_hospital) {
       if (one.receipt == replies::InstructionReceipt::pending)
         add("Not yet received by the hospital",

@@ -85,8 +85,7 @@ std::vector<replies::ReportChange> draft_changes(const replies::ReportRow& repor
 std::string message_name(const replies::DeliveryRow& row, Language language) {
   if (row.version)
     return label(Group::delivery, "report", language) + ' ' + std::to_string(row.version.value);
-  const std::string_view older = row.preliminary ? "preliminary" : "ending";
-  return label(Group::delivery, row.kind ? name_of(*row.kind) : older, language);
+  return label(Group::delivery, name_of(row.kind), language);
 }
 
 std::string outdated_warning(const replies::ReportRow& report, Language language) {

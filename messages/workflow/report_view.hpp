@@ -17,7 +17,7 @@ std::vector<replies::ReportPart> report_parts(std::string_view text);
 std::vector<replies::ReportChange> report_changes(const replies::ExamDetail& exam,
                                                   const replies::ReportRow& report);
 
-/// "report version 2", "protocol". Also for the row of an older node, which has no kind.
+/// "report version 2", "protocol".
 std::string message_name(const replies::DeliveryRow& row, Language language);
 
 /// Why the room has stored a text instead of sending it, for its author; empty for other reasons.

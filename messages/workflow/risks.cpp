@@ -74,7 +74,7 @@ replies::CheckAdvice prefilled(HazardKind kind, const std::vector<clinical::Haza
   }
   if (worst >= Grade::present) check.answer = "yes";
   if (worst == Grade::absent && !check.texts.empty()) check.answer = "no";
-  for (const replies::CheckRow& given : *exam.checklist) {
+  for (const replies::CheckRow& given : exam.checklist) {
     if (given.item == check.item && (given.answer == "yes" || !exam.checklist_outdated))
       check.answer = given.answer;
   }
@@ -151,7 +151,7 @@ std::vector<replies::Risk> risks_for(const Protocol& protocol, std::vector<repli
 
 std::vector<replies::CheckAdvice> checks_for(const Directory& directory,
                                              const replies::ExamDetail& exam) {
-  if (!exam.checklist || exam.withheld) return {};
+  if (exam.withheld) return {};
   const hl7::Sealed payload = hl7::unsealed(exam.sealed);
   const clinical::Patient patient = hl7::clinical_patient(payload, exam.age_class);
   std::vector<clinical::Hazard> hazards = hl7::hazards_of(payload, exam.age_class);

@@ -33,7 +33,7 @@ std::vector<replies::Risk> risks_of(const ExamCard& request);
 std::vector<replies::Risk> risks_for(const Protocol& protocol, std::vector<replies::Risk> risks);
 
 /// The checklist, prefilled. What the hospital has not clearly stated is `unknown`. Empty if the
-/// room cannot record one yet.
+/// exam is withheld.
 std::vector<replies::CheckAdvice> checks_for(const Directory& directory,
                                              const replies::ExamDetail& exam);
 

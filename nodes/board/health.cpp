@@ -56,19 +56,16 @@ std::optional<WebAnswer> Health::answer(const WebRequest& request, std::size_t s
   return WebAnswer{state.is_ready ? 200 : 503, "application/json", body.dump(), {}};
 }
 
-/// The session's lease shows that the board runs. Health reports came with the marks, at level 11.
+/// The session's lease shows that the board runs.
 void Health::report() {
   UserConnection* own = logins_.own_connection();
-  if (!own || !own->is_up() || logins_.sync().is_refused() || !logins_.sync().stores_marks())
-    return;
+  if (!own || !own->is_up() || logins_.sync().is_refused() || !logins_.sync().is_synced()) return;
   own->open_session(Role::board);
   if (std::exchange(is_reporting_, true)) return;
   std::vector<replies::HealthFinding> findings;
   const replies::HealthFinding certificate{.kind = certificate_state(certificate_end_ - utc_now()),
                                            .until = certificate_end_};
-  const bool is_understood = own->client()->welcome().node_level >= Level{12} ||
-                             !presentation::is_valid_certificate(certificate);
-  if (certificate_end_ && is_understood) findings.push_back(certificate);
+  if (certificate_end_) findings.push_back(certificate);
   if (const auto [free, size] = drafts_space(logins_);
       presentation::is_disk_filling(std::llround(free), std::llround(size)))
     findings.push_back({"board_disk_filling"});

@@ -150,8 +150,6 @@ class Desks(demo.Case):
         hospital.hears("heard", exam=exam, event="ExamCancelled")
 
     def test_1d_a_wish_for_a_p0_and_the_end_of_a_request_reach_the_regulators(self):
-        demo.wait_until("rules by which they do",
-                        lambda: (self.nodes.status() or {"sites": [{"level": 0}]})["sites"][0]["level"] >= 5)
         hospital = self.open("hospital", "--person", "501")
         regulator = self.open("regulate")
         exam = self.submit("D1E")
@@ -227,8 +225,6 @@ class Desks(demo.Case):
         self.nodes.vigie("read", "--auto", "--count", "2", "--read-seconds", "0")
 
     def test_2b_messages_instructions_and_the_dose_reach_their_addressees(self):
-        demo.wait_until("level 9", lambda: (
-            self.nodes.status() or {"sites": [{"level": 0}]})["sites"][0]["level"] >= 9)
         hospital = self.open("hospital", "--person", "501")
         technologist = self.open("acquire", "--person", self.technologist())
         regulator = self.open("regulate")

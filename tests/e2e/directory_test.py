@@ -186,7 +186,7 @@ class Keys(demo.Case):
         with open(path, "w", encoding="utf-8") as file:
             file.write(text.replace('"ch-gap"\ndisplay', f'"ch-gap"\n{self.VIEWER}\ndisplay', 1))
         self.nodes.start()
-        demo.wait_until("the level and all of the file",
+        demo.wait_until("the directory",
                         lambda: self.VIEWER in self.nodes.vigie("directory", "show", code=None))
 
     def day(self, days):

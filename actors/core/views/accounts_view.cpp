@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <vector>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "messages/replies/untrusted_json.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/node/mark_slot.hpp"
@@ -102,8 +101,6 @@ Result<replies::AccountChanges> accounts(const View& view, const std::string& ar
     return bad_value("accounts: an object with the numbers after and directory, and keys_digest");
   }
   replies::AccountChanges reply;
-  reply.stores_phrases = room::levels::stores_phrases(view.state.scalars().level);
-  reply.stores_marks = view.state.scalars().level >= marks_level;
   const std::string known = asked.value("keys_digest", "");
   if (asked.contains("phrases")) return with_phrases(reply, view, asked["phrases"], known);
   const bool is_current =

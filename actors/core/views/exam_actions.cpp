@@ -85,10 +85,6 @@ void try_acquisition(Trial& t) {
   t.add(acquisition_complete, AcquisitionComplete{t.ref, {}, {}, t.exam.images});
   t.add(acquisition_partial, AcquisitionComplete{t.ref, {}, {}, t.exam.images, true});
   t.add(record_dose, RecordDose{t.ref, typed});
-  // Levels 9 and 10 take a dose only with this command, which would also complete the images.
-  if (!room::levels::refuses_unsafe(t.ctx.level()) &&
-      room::levels::keeps_added_texts(t.ctx.level()) && stage_of(t.exam) >= ExamState::ready)
-    t.add(record_dose, AcquisitionComplete{t.ref, {}, {}, 0, false, typed});
   SettleStudy study;
   study.exam = t.id;
   study.reason = typed;
@@ -117,8 +113,7 @@ void try_steering(Trial& t) {
   t.add(post_message, PostMessage{t.id, {unused_id}, Role::regulator, typed});
   if (!t.exam.messages.empty()) t.add(read_messages, ReadMessages{t.id, t.exam.messages.back().id});
   t.add(other_patient, CloseTask{t.id, TaskKind::identity, typed});
-  if (room::levels::confirms_identity(t.ctx.level()))
-    t.add(same_patient, CloseTask{t.id, TaskKind::identity, typed, t.revision, true});
+  t.add(same_patient, CloseTask{t.id, TaskKind::identity, typed, t.revision, true});
   // The local room decides on this one, so the shared room's duty and level do not apply.
   const auto& info = command_info(static_cast<std::size_t>(CommandNumber::read_here));
   if (t.person && info.is_for(t.ctx.role) &&

@@ -11,7 +11,6 @@
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/views/exam_actions.hpp"
 #include "actors/core/views/exam_view.hpp"
-#include "actors/core/views/released_facts.hpp"
 #include "actors/core/views/waits_view.hpp"
 #include "messages/types/base/limits.hpp"
 #include "messages/types/exam_number.hpp"
@@ -180,8 +179,7 @@ Result<ExamList> select_exams(const View& v, const std::string& filter, const Vi
   list.rows.reserve(listing.exams.size());
   const auto add_row = [&](const Exam& exam) {
     const Disclosure disclosure = room::disclosure_of(viewer, exam, v.state);
-    list.rows.push_back({exam, disclosure, checked_actions(v, exam, viewer, disclosure),
-                         released_facts(v, exam, viewer.person, disclosure)});
+    list.rows.push_back({exam, disclosure, checked_actions(v, exam, viewer, disclosure)});
   };
   for (const ExamId id : listing.exams) add_row(*v.state.exams().find(id));
   if (filter != "tasks" || hospital) return list;
@@ -204,7 +202,6 @@ Json exam_list_json(const View& v, const ExamList& list, const Viewer& viewer) {
   for (const ListedExam& row : list.rows) {
     reply.exams.push_back(exam_row(v, row.exam, viewer, row.disclosure));
     reply.exams.back().checked = row.checked;
-    reply.exams.back().facts = row.facts;
   }
   return to_json(reply);
 }

@@ -7,7 +7,6 @@
 
 #include "actors/core/views/view.hpp"
 #include "messages/replies/action.hpp"
-#include "messages/replies/released_facts.hpp"
 #include "messages/types/protocol/access.hpp"
 
 namespace vigie::views {
@@ -16,7 +15,6 @@ struct ListedExam {
   Exam exam;
   Disclosure disclosure = Disclosure::hidden;
   std::optional<replies::CheckedActions> checked = {};
-  std::vector<replies::Fact> facts = {};
 
   /// False also for the stand-in of a closed exam, which has no patient.
   bool shows_patient() const {

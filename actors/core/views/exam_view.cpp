@@ -7,6 +7,7 @@
 #include "actors/core/delivery/report_message.hpp"
 #include "actors/core/delivery/report_versions.hpp"
 #include "actors/core/room/replay/level_12.hpp"
+#include "actors/core/room/rules/checks.hpp"
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/room/rules/late_text.hpp"
@@ -17,7 +18,6 @@
 #include "actors/core/room/rules/twins.hpp"
 #include "actors/core/views/exam_actions.hpp"
 #include "actors/core/views/readings_view.hpp"
-#include "actors/core/views/released_facts.hpp"
 #include "actors/core/views/studies_view.hpp"
 #include "actors/core/views/waits_view.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
@@ -229,7 +229,7 @@ void add_document_ids(const View& v, const Exam& e, std::vector<replies::ReportR
   }
 }
 
-/// Its kind is `late`, which released clients know as a text that the hospital does not have.
+/// Its kind is `late`, which clients know as a text that the hospital does not have.
 replies::ReportRow held_row(const View& v, const Exam& e, Report text) {
   const ReportKind wanted = std::exchange(text.kind, ReportKind::late);
   replies::ReportRow row = report_row(v, e, text);
@@ -243,8 +243,8 @@ std::string number_or_ins(const std::string& sealed) {
   return number.empty() ? hl7::ins_number(hl7::unsealed(sealed)) : std::string(number);
 }
 
-/// Empty where the ledger does not record it: below level 11, and for a notice that may have gone
-/// out before the patient changed.
+/// Empty where the ledger does not record it: in a row from below level 11, and for a notice that
+/// may have gone out before the patient changed.
 std::string addressed_patient(const Exam& e, const Delivery& d) {
   if (d.chart > 0 && d.chart <= e.former_charts.size())
     return number_or_ins(e.former_charts[d.chart - 1u].sealed);
@@ -305,7 +305,7 @@ std::vector<std::string> new_texts_of(const Exam& e, Language language) {
 
 void add_checklist(const View& v, const Exam& e, replies::ExamDetail& row) {
   using enum EventKind;
-  auto& rows = row.checklist.emplace();
+  auto& rows = row.checklist;
   for (const auto& [name, item] : check_items) {
     if (const auto answer = static_cast<std::size_t>(e.checklist.*item))
       rows.push_back({std::string(name), std::string(check_answer_names[answer])});
@@ -404,7 +404,7 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e) {
     row.new_texts = new_texts_of(e, Language::french);
     row.new_texts_english = new_texts_of(e, Language::english);
   }
-  if (room::levels::keeps_protocol_details(v.state.scalars().level)) add_checklist(v, e, row);
+  add_checklist(v, e, row);
   row.dose = e.dose;
   row.messages = messages_of(v, e);
   row.agreement = e.agreement;
@@ -482,6 +482,7 @@ replies::Withheld withheld_from(const Viewer& viewer) {
 replies::ExamRow exam_row(const View& v, const Exam& e, const Viewer& viewer,
                           Disclosure disclosure) {
   replies::ExamRow row = exam_row(v, e);
+  row.question_open = room::is_asked(v.state, e);
   if (viewer.only_hospital()) hide_outdated_marks(row);
   if (disclosure != Disclosure::clinical) withhold_from(viewer, v.directory, row);
   return row;
@@ -500,18 +501,15 @@ replies::ExamDetail exam_detail(const View& v, const Exam& e, const Viewer& view
     hide_outdated_texts(v, e, exam);
   }
   if (disclosure != Disclosure::clinical) {
-    const bool keeps_key = exam.checklist && v.directory.rules.need_to_know;
     const auto critical = exam.critical_result;
     withhold_from(viewer, v.directory, exam);
     if (critical && v.directory.rules.need_to_know)
       exam.critical_result.emplace().settled = critical->settled;
-    if (keeps_key) exam.checklist.emplace();
     exam.unopened = e.open_by && v.directory.rules.need_to_know;
     for (replies::DeliveryRow& delivery : exam.deliveries) {
       delivery.detail = std::string(delivery_code(delivery.detail));
     }
   }
-  exam.facts = released_facts(v, e, viewer.person, disclosure);
   exam.checked = checked_actions(v, e, viewer, disclosure);
   if (disclosure == Disclosure::clinical) add_duty_choices(v, e, viewer, exam);
   return exam;

@@ -183,8 +183,8 @@ void add_task_waits(const Exam& exam, const Rules& rules, std::vector<Awaited>& 
     all.push_back({wait_of(task.kind), task.since, deadline_of(exam, task, rules),
                    room::task_owner(exam, task.kind), delays_critical_result(exam, task.kind)});
   }
-  // Below level 12 a cancellation drops the task, but the finding of a preliminary report still
-  // stands.
+  // An exam that was cancelled below level 12 has lost the task, but the finding of its preliminary
+  // report still stands.
   constexpr TaskKind critical = TaskKind::critical_result;
   if (has(exam.flags, ExamFlag::critical) && !room::has_task(exam, critical)) {
     const FedTime since = exam.reports.empty() ? exam.state_since : exam.reports.back().at;

@@ -11,7 +11,7 @@ paths:
       summary: Gives a person a key, or a known key a new expiry date; for administrators
       description: >-
         **Anybody who can reach a board can enrol under any name.** Confirming the key gives them that person's access,
-        so first verify that the key is the person's. It needs level 9. Repeating it is harmless.
+        so first verify that the key is the person's. Repeating it is harmless.
       x-body:
         required: [public, person_id]
         properties:
@@ -39,7 +39,7 @@ paths:
     post:
       operationId: invitePerson
       summary: Creates an invitation link, which works once within 72 hours; for administrators
-      description: With `roles`, or a radiologist's `rpps` and `centre`, it adds the person to the directory first. It needs level 10.
+      description: With `roles`, or a radiologist's `rpps` and `centre`, it adds the person to the directory first.
       x-body:
         x-optional: [rpps, centre, modalities, regulator_until, roles, hospital, area]
         properties:
@@ -163,7 +163,7 @@ components:
     AuditPage:
       x-optional: [newest_first]
       properties:
-        newest_first: {type: boolean, description: "Absent unless it was asked for, and no centre runs 0.3.0 or earlier."}
+        newest_first: {type: boolean, description: Absent unless it was asked for.}
         records: {type: array, items: {$ref: AuditRecord}}
         next: {type: string, description: The value of `page` for the next page; empty on the last.}
         missing:
@@ -176,6 +176,6 @@ components:
               why:
                 type: string
                 description: >-
-                  `not_listed`: it is not in `board.toml`. `removed`: it has left the federation. `no_trail`: its release
-                  has none. `order_too_broad`: the order number could not be resolved; search by exam number.
-                enum: [unreachable, not_listed, removed, no_trail, refused, unreadable, damaged, order_too_broad]
+                  `not_listed`: it is not in `board.toml`. `removed`: it has left the federation.
+                  `order_too_broad`: the order number could not be resolved; search by exam number.
+                enum: [unreachable, not_listed, removed, refused, unreadable, damaged, order_too_broad]

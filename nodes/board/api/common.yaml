@@ -77,11 +77,6 @@ components:
         Why you open an exam that is not yours, in words: at most 200 bytes of UTF-8, percent-encoded. The audit trail
         records it, so it must not name the patient.
       schema: {type: string}
-    urlReason:
-      name: reason
-      deprecated: true
-      description: Use `X-Vigie-Reason`, because proxies log URLs.
-      schema: {type: string}
   responses:
     Kept:
       description: "`kept`: there is no leader. Your report is on a centre's disk, and will be forwarded."

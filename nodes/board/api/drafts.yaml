@@ -9,7 +9,7 @@ paths:
       description: >-
         Show the reply's `text` to the radiologist, then sign the text as typed. RTF gets 400. The route works at a centre
         that is cut off and, while no node answers at all, for the last 32 exams that you opened.
-      parameters: [{$ref: exam}, {$ref: reason}, {$ref: urlReason}]
+      parameters: [{$ref: exam}, {$ref: reason}]
       x-body:
         x-optional: [kind, templates]
         properties:

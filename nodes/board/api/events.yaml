@@ -34,7 +34,7 @@ paths:
     get:
       operationId: getReaderState
       summary: Your whole state as a reader
-      description: It opens no session. With nodes up to 0.2.0 it needs an open socket, or the reply is `unknown_command`.
+      description: It opens no session.
       x-reply: {$ref: ReaderState}
     delete:
       operationId: goOffDuty

@@ -4,7 +4,7 @@ paths:
     get:
       operationId: getExam
       summary: The full record of one open or closed exam
-      parameters: [{$ref: exam}, {$ref: role}, {$ref: reason}, {$ref: urlReason}]
+      parameters: [{$ref: exam}, {$ref: role}, {$ref: reason}]
       x-reply: {$ref: Exam}
       x-errors: [409]
   /exams/{name}/details:
@@ -12,7 +12,7 @@ paths:
       operationId: getReadingDetails
       summary: All that the reader's page shows of an exam, for a reading client
       description: For a further reading, `original` is the parent exam, if you may see it.
-      parameters: [{$ref: exam}, {$ref: role}, {$ref: reason}, {$ref: urlReason}]
+      parameters: [{$ref: exam}, {$ref: role}, {$ref: reason}]
       x-reply: {$ref: ReadingDetails}
       x-errors: [409]
   /exams:
@@ -46,7 +46,7 @@ paths:
     get:
       operationId: explainRouting
       summary: Why an exam was routed as it was
-      parameters: [{$ref: exam}, {$ref: reason}, {$ref: urlReason}]
+      parameters: [{$ref: exam}, {$ref: reason}]
       x-reply: {$ref: Why}
       x-errors: [409]
   /studies:

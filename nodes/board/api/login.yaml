@@ -48,7 +48,7 @@ paths:
       description: >-
         It also sets the cookie, except for another board's page. Repeat it with a newer ticket to pass on activity or an unlock
         at another board. 401 `log_in` has the cause in `why`; `bad_ticket` concerns only this board. 503: the board cannot tell
-        yet, or the federation is below level 11.
+        yet.
       security: []
       x-body:
         x-optional: []

@@ -10,8 +10,8 @@ paths:
       x-body-bytes: 1048576
       summary: Replaces your phrases and templates, durably
       description: >-
-        For readers. The board stores up to 500 KiB, encrypted with your key, and never deletes them. From level 10
-        every board has them. They must contain no patient data, because erasure does not reach them.
+        For readers. The board stores up to 500 KiB, encrypted with your key, and never deletes them.
+        Every board has them. They must contain no patient data, because erasure does not reach them.
       parameters:
         - name: revision
           required: true

@@ -14,7 +14,6 @@ paths:
           description: 0 is the preliminary report. The default is the newest version, else the preliminary report.
           schema: {type: integer, minimum: 0, example: 1}
         - {$ref: reason}
-        - {$ref: urlReason}
       responses:
         "200":
           description: The report, on A4 pages with embedded fonts.

@@ -213,9 +213,8 @@ client::Session& UserConnection::session(Role role, bool resumes) {
   wish.is_local_only = is_local_role && is_local_role(role);
   if (role == Role::reader) {
     forget(leaving_);
-    if (!is_up() || has_older_node()) {
+    if (!is_up())
       wish.site = centre_of_reader(schema_.known_directory(), person_, post_, utc_now());
-    }
     if (client::boot_now() < automatic_.until) {
       wish.accept = AcceptMode::automatic;
       if (resumes) wish.id = automatic_.session;
@@ -384,8 +383,8 @@ void UserConnection::leave(std::uint64_t number, Millis grace_max) {
   if (client_ && at->second.subscription != 0) client_->unsubscribe(at->second.subscription);
   listeners_.erase(at);
   if (!client_) return;
-  const bool reports_contact = role == Role::reader && !has_older_node();
-  const Millis grace = reports_contact ? std::clamp(grace_max, 0_ms, reader_grace) : session_grace;
+  const Millis grace =
+      role == Role::reader ? std::clamp(grace_max, 0_ms, reader_grace) : session_grace;
   role_sessions_[role].grace = loop_.after(grace, [this, role] {
     role_sessions_[role].is_absent = !has_listener(role);
     soon();
@@ -423,7 +422,6 @@ void UserConnection::close_absent_sessions() {
       if (is_reader) leave_local_room(*reader);
       continue;
     }
-    if (is_reader && has_older_node() && !reader->exam()) reader->send(Detach{});
     forget(role_session.session);
   }
 }
@@ -455,8 +453,7 @@ void UserConnection::end_duty(bool is_logout, const client::Done& done) {
   if (reader && reader->reader_state()) return end_duty(*reader->reader_state(), is_logout, done);
   ask(QueryKind::reader, {}, [this, is_logout, done](const QueryReply& reply) {
     if (reply.reader) return end_duty(*reply.reader, is_logout, done);
-    // On an older node, the end of the session has taken the reader off duty.
-    done(reply.code == Errc::unknown_command ? Answer{} : refuse(Error{reply.code, {}}));
+    done(refuse(Error{reply.code, {}}));
   });
 }
 

@@ -89,9 +89,7 @@ class UserConnection {
   /// Nobody is here. @return false: something is not answered yet.
   bool rest();
   /// The `sender` for change_key().
-  KeyId revoking_key() const {
-    return is_up() && client_->welcome().level >= Level{11} ? client_->welcome().key : KeyId{};
-  }
+  KeyId revoking_key() const { return is_up() ? client_->welcome().key : KeyId{}; }
 
   /// Called when a centre reports that the key is revoked. Must not destroy this object.
   std::function<void()> on_key_refused;
@@ -131,8 +129,6 @@ class UserConnection {
   /// in the meantime stays away.
   client::Session& session(Role role, bool resumes = false);
   bool has_listener(Role role) const;
-  /// Nodes up to 0.2.0 neither find a reader's centre nor take a report of lost contact.
-  bool has_older_node() const { return is_up() && client_->welcome().node_level < Level{11}; }
   void close_absent_sessions();
   void leave_local_room(client::Session& reader);
   void end_duty(bool is_logout, const client::Done& done);

@@ -46,7 +46,7 @@ void annotate_row(const ExamAnnotator& asker, replies::ExamRow& row,
     }
   }
   row.checked.reset();
-  row.facts.reset();
+  row.question_open = false;
 }
 
 void add_labels(replies::ExamDetail& exam) {

@@ -60,12 +60,11 @@ Result<std::vector<std::size_t>> order_of(const std::vector<replies::ExamRow>& r
   return bad_value("sort: " + sort + ": a key of the rows, such as deadline_at or -received_at");
 }
 
-/// A node of the previous release sends no counts. They follow from a list that is complete.
+/// A list that joins two rooms has no counts. They follow from its rows if it is complete.
 void add_missing_counts(replies::ExamList& list) {
   if (!list.extras.lacks("counts") || list.extras.lacks("complete") || !list.complete) return;
-  list.matching = list.exams.size();
   for (const replies::ExamRow& row : list.exams) ++list.counts[row.urgency][row.state];
-  for (const char* key : {"now", "matching", "counts"}) list.extras.keep(key);
+  for (const char* key : {"now", "counts"}) list.extras.keep(key);
 }
 
 }  // namespace

@@ -19,21 +19,21 @@ constexpr SyncState sync_replicated{"replicated", "accounts work at every centre
 constexpr SyncState sync_no_key{
     "no_key",
     "accounts exist on this board only, and logins are not in the audit trail: board.toml has no "
-    "key_file, which needs level 9",
+    "key_file",
     "les comptes n'existent que sur ce tableau et les connexions ne sont pas tracées : board.toml "
-    "n'a pas de key_file (niveau 9 requis)"};
+    "n'a pas de key_file"};
 constexpr SyncState sync_key_refused{
     "key_refused",
     "accounts are not shared with the other centres: the board's key_file must be a valid key of a "
-    "person with the role board, which needs level 9",
+    "person with the role board",
     "les comptes ne sont pas partagés avec les autres centres : key_file doit être une clé valide "
-    "d'une personne ayant le rôle board (niveau 9 requis)"};
+    "d'une personne ayant le rôle board"};
 constexpr SyncState sync_no_node{
     "no_node",
     "accounts are not shared with the other centres at present: no node answers, or the board's "
-    "key_file is not confirmed, which needs level 9",
+    "key_file is not confirmed",
     "les comptes ne sont pas partagés avec les autres centres pour le moment : aucun nœud ne "
-    "répond, ou la clé du tableau n'est pas confirmée (niveau 9 requis)"};
+    "répond, ou la clé du tableau n'est pas confirmée"};
 
 }  // namespace
 
@@ -160,7 +160,7 @@ bool AccountSync::is_saving_marks() {
 }
 
 std::optional<StoreAccount> AccountSync::next_marks(MarkKind kind) {
-  return stores_marks() ? marks().next_command(kind, utc_now()) : std::nullopt;
+  return is_synced() ? marks().next_command(kind, utc_now()) : std::nullopt;
 }
 
 bool AccountSync::accept(const AcceptInvitation& command, const std::function<void(Errc)>& then) {

@@ -48,7 +48,7 @@ class AccountSync {
   void save_marks();
   /// Whether marks are on their way to the disk, or login marks to a room that has a leader.
   bool is_saving_marks();
-  bool stores_marks() const { return replica_.stores_marks(); }
+  bool is_synced() const { return replica_.is_synced(); }
   const std::vector<PublicKey>& board_keys() const { return replica_.board_keys(); }
 
   /// Asks for the other boards' changes, unless a query is under way or no node answers.
@@ -60,9 +60,9 @@ class AccountSync {
 
   const SyncState& state() const;
   bool requires_second_factor() const { return replica_.requires_second_factor(); }
-  /// The board's own connection. Null: it is down, or the room cannot store phrases.
+  /// The board's own connection. Null: it is down, or has not read the room's copy yet.
   UserConnection* phrases_connection() const {
-    return is_up() && !is_refused_ && replica_.stores_phrases() ? connection_ : nullptr;
+    return is_up() && !is_refused_ && is_synced() ? connection_ : nullptr;
   }
   /// Accounts, marks or board keys may have changed.
   std::function<void()> on_change;

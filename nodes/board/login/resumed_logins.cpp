@@ -51,7 +51,7 @@ void ResumedLogins::check_ticket(const std::function<std::optional<Ticket>()>& o
   context_.wait_for(is_settled, resume_timeout, [this, is_fresh, open, then] {
     const auto ticket = open();
     if (!ticket)
-      return then(nullptr, is_fresh() && context_.sync().stores_marks() ? "bad_ticket" : "");
+      return then(nullptr, is_fresh() && context_.sync().is_synced() ? "bad_ticket" : "");
     const std::string cause = cause_against_ticket(*ticket);
     if (!cause.empty()) return then(nullptr, cause);
     if (!is_fresh()) return then(nullptr, "");  // a logout at another board may be unknown

@@ -48,7 +48,6 @@ class AuditQuery {
     std::unique_ptr<UserConnection> connection;
     bool is_busy = false;
   };
-  void begin_search();
   void advance_soon();
   void advance();
   bool is_reply_due() const;
@@ -153,10 +152,6 @@ AuditQuery::AuditQuery(Loop& loop, const Users& users, const link::KeyPair& keys
     auto connection = users.make_connection(keys, site.name);
     if (connection) centres_[site.id].connection = std::move(connection);
   }
-  begin_search();
-}
-
-void AuditQuery::begin_search() {
   std::vector<SiteId> sites;
   for (const auto& [site, centre] : centres_) sites.push_back(site);
   search_ = {criteria_.filters, sites, [kind = criteria_.kind](const audit::Line& line) {
@@ -164,7 +159,6 @@ void AuditQuery::begin_search() {
                                    : line.kind == kind;
              }};
   if (!criteria_.page.empty()) search_.resume(criteria_.page);
-  found_.clear();
   advance_soon();
 }
 
@@ -175,8 +169,7 @@ void AuditQuery::advance_soon() {
 
 void AuditQuery::advance() {
   while (found_.size() < criteria_.size && search_.front()) found_.push_back(search_.pop());
-  const bool starts_again = criteria_.page.empty() && search_.needs_oldest_first();
-  if (!starts_again && !is_reply_due()) {
+  if (!is_reply_due()) {
     for (const auto& [site, centre] : centres_) {
       const auto request = search_.request(site);
       if (request && !centre.is_busy) ask(site, *request);
@@ -184,9 +177,7 @@ void AuditQuery::advance() {
     return;
   }
   if (std::ranges::any_of(centres_, [](const auto& one) { return one.second.is_busy; })) return;
-  if (!starts_again) return std::exchange(done_, nullptr)();
-  criteria_.filters.newest_first = false;
-  begin_search();
+  std::exchange(done_, nullptr)();
 }
 
 bool AuditQuery::is_reply_due() const {
@@ -222,7 +213,6 @@ std::string AuditQuery::problem_of(const Site& site) const {
   if (!centres_.contains(site.id)) return "not_listed";
   const auto error = search_.error(site.id);
   if (!error) return search_.is_too_broad() ? "order_too_broad" : "";
-  if (error->code == Errc::unknown_command) return "no_trail";
   if (error->code == Errc::unauthorised) return "refused";
   if (error->code == Errc::corrupt) return "damaged";
   const bool is_away = error->code == Errc::unreachable || client::is_temporary(error->code);

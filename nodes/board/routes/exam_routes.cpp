@@ -38,7 +38,7 @@ Query with_role(const Call& call, Query query) {
   return query;
 }
 
-/// A node of release 0.2.0 adds this key for its own board. It is not part of the API.
+/// A node of 0.4.0 still sends this key, which is not part of the API.
 void drop_facts(Json& exam) {
   if (exam.is_object()) exam.erase("facts");
 }

@@ -217,7 +217,7 @@ void change_keys(const Call& call, Directory trial, const std::vector<ChangeKey>
 void invite_person(const Call& call, const Directory& directory) {
   const auto text = [&](const char* key) { return string_member(call.body, key); };
   const auto plan =
-      invitation::plan(directory, call.user.connection->client()->welcome().level,
+      invitation::plan(directory,
                        {text("person"), text("rpps"), text("centre"), text("modalities"),
                         text("regulator_until"), text("roles"), text("hospital"), text("area")},
                        utc_now());

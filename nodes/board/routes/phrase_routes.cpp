@@ -1,5 +1,5 @@
 // GET and PUT phrases, and their exchange with the waiting room. Both routes work on this board's
-// copy, so they need neither a quorum nor level 10.
+// copy, so they need no quorum.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -50,7 +50,7 @@ class PhraseSync {
     node->ask(QueryKind::accounts, dumped(argument),
               [this, reader, known, done](const QueryReply& reply) {
                 const auto room = replies::parse<replies::AccountChanges>(reply.json);
-                room && room->stores_phrases && room->keys_digest != known
+                reply.code == Errc::ok && room && room->keys_digest != known
                     ? merge(reader, *room, done)
                     : done();
               });

@@ -9,7 +9,6 @@
 #include "messages/support/timestamps.hpp"
 #include "messages/types/protocol/access.hpp"
 #include "messages/workflow/labels.hpp"
-#include "messages/workflow/service.hpp"
 #include "nodes/board/exams/annotations.hpp"
 #include "nodes/board/http/gzip.hpp"
 #include "nodes/board/json/directory_json.hpp"
@@ -119,7 +118,6 @@ void get_labels(const Call& call) {
 void get_status(const Call& call) {
   call.ask({0, QueryKind::status, {}, {}}, [](const Call& resumed, Json& status) {
     status["now"] = support::iso_utc(utc_now());
-    presentation::add_missing_service_keys(status);
     resumed.answer(status);
   });
 }

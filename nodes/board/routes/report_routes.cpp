@@ -29,14 +29,6 @@ struct PdfService {
   Worker renderer;
 };
 
-/// By id. An earlier release gives only the name, which must then be one person's.
-PersonId signer_of(const replies::ReportRow& report, const Directory& directory) {
-  const std::vector<Person>& people = directory.people;
-  const bool is_named =
-      !report.author_id && std::ranges::count(people, report.author, &Person::name) == 1;
-  return is_named ? std::ranges::find(people, report.author, &Person::name)->id : report.author_id;
-}
-
 /// A row says that its text is outdated, and not in what. The printer needs no more than that.
 Basis basis_of(const replies::ReportRow& row, const Exam& record) {
   Basis basis{.is_set = true, .order = current_order(record), .images = {row.images_read}};
@@ -50,7 +42,7 @@ Report signed_text_of(const replies::ReportRow& row, const Exam& record,
   report.id = row.report;
   report.kind = row.kind;
   report.version = row.version;
-  report.author = signer_of(row, directory);
+  report.author = row.author_id;
   if (const Site* site = directory.site_named(row.site)) report.site = site->id;
   report.index = row.index;
   report.at = {row.at.value};
@@ -69,10 +61,7 @@ Report signed_text_of(const replies::ReportRow& row, const Exam& record,
 /// The parts of the room's record that a printed report shows. Times are UTC.
 Exam printed_record(const replies::ExamDetail& exam, const Directory& directory) {
   Exam record;
-  // An earlier release gives only the name.
-  const Establishment* named = directory.establishment_named(exam.establishment);
-  record.request.establishment =
-      named && !exam.establishment_id ? named->id : exam.establishment_id;
+  record.request.establishment = exam.establishment_id;
   record.request.key.number = exam.placer_order;
   record.request.key.authority = exam.order_authority;
   record.request.region = exam.region;

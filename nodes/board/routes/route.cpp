@@ -106,8 +106,7 @@ void Call::answer_file(const std::string& name, Result<std::string> bytes) const
 
 Query Call::query_for(QueryKind kind, const std::string& argument) const {
   Query query{0, kind, argument, {}};
-  const std::string stated = request.header("x-vigie-reason");
-  query.reason = stated.empty() ? request.value("reason") : percent_decoded(stated);
+  query.reason = percent_decoded(request.header("x-vigie-reason"));
   return query;
 }
 

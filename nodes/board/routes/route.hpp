@@ -77,7 +77,7 @@ struct Call {
     };
   }
 
-  /// With the request's `X-Vigie-Reason`, or its deprecated `?reason=`.
+  /// With the request's `X-Vigie-Reason`.
   Query query_for(QueryKind kind, const std::string& argument) const;
   /// Sends the query under the user's key; a query for one exam falls back to the archive, and
   /// `?room=` chooses the room. The request is refused unless the node replies with a JSON object.

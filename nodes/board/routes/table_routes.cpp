@@ -136,7 +136,6 @@ void plan_import_on(TableService& service, const Call& call, const SharedDirecto
   tables::ImportOptions& options = request->options;
   const Person* person = directory->person(call.user.person);
   options.now = utc_now();
-  options.level = call.user.connection->client()->welcome().level;
   options.own_centre = person ? person->site : SiteId{};
   if (!request->version) {
     return service.run<std::string>(

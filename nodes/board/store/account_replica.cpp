@@ -50,10 +50,8 @@ Result<bool> AccountReplica::take_reply(const std::string& text, UtcTime now) {
   // A reply without the key must not switch the second factor off.
   if (!reply || !reply->second_factor) return Error{Errc::malformed, "the node's reply"};
   requires_second_factor_ = *reply->second_factor;
-  stores_phrases_ = reply->stores_phrases;
-  stores_marks_ = reply->stores_marks;
   board_keys_.clear();
-  if (stores_marks_ && reply->board_keys) {
+  if (reply->board_keys) {
     for (const std::string& key : *reply->board_keys) board_keys_.push_back(key_from_hex(key));
   }
   if (reply->keys) take_keys(*reply->keys, now);

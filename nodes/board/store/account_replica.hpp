@@ -32,10 +32,8 @@ class AccountReplica {
   bool is_synced() const { return is_synced_; }
   /// The directory's rule, as last read.
   bool requires_second_factor() const { return requires_second_factor_; }
-  bool stores_phrases() const { return is_synced_ && stores_phrases_; }
-  bool stores_marks() const { return is_synced_ && stores_marks_; }
   Marks& marks() { return marks_; }
-  /// The valid keys of boards, as last read. None below level 11, where a logout cannot reach them.
+  /// The valid keys of boards, as last read.
   const std::vector<PublicKey>& board_keys() const { return board_keys_; }
 
   /// Call after a local change of that account.
@@ -75,8 +73,7 @@ class AccountReplica {
   LogIndex cursor_;
   std::uint32_t directory_version_ = 0;
   std::string keys_digest_;
-  bool is_synced_ = false, requires_second_factor_ = false, stores_phrases_ = false,
-       stores_marks_ = false;
+  bool is_synced_ = false, requires_second_factor_ = false;
 };
 
 }  // namespace vigie::board

@@ -16,8 +16,7 @@ namespace fs = std::filesystem;
 namespace {
 
 constexpr std::size_t subject_bytes_max = 128, kind_bytes_max = 64;
-/// Reports have no extension. A board of the previous release skips files that have one, so after
-/// a rollback it does not offer an addendum or a form as a report.
+/// A report's file has no extension.
 constexpr std::string_view other_kinds_extension = ".text";
 
 std::optional<Draft> read_draft(const fs::path& path, const link::KeyPair& author) {

@@ -25,8 +25,6 @@ struct ExpiryFlags {
 };
 
 Result<replies::ExpiryList> ask_expiries(const Globals& globals, client::Client& client, int days) {
-  if (client.welcome().node_level < Level{12})
-    return Error{Errc::level_too_low, "this node cannot list the expiries: upgrade it"};
   return ask<replies::ExpiryList>(globals, client, QueryKind::directory,
                                   fmt::format("expiries={}", days));
 }

@@ -53,8 +53,7 @@ Result<InvitationPlans> plan_list(const Globals& globals, const Live& live,
     invitation::Invitee invitee;
     invitee.person = support::trim(std::string_view(line).substr(0, line.find('\t')));
     if (invitee.person.empty()) continue;
-    const auto plan =
-        invitation::plan(live.directory, live.client->welcome().level, invitee, utc_now());
+    const auto plan = invitation::plan(live.directory, invitee, utc_now());
     if (!plan) return Error{plan.error().code, file + ": " + plan.error().what};
     if (done.insert(plan->person.id).second) plans.push_back(*plan);
   }
@@ -64,8 +63,7 @@ Result<InvitationPlans> plan_list(const Globals& globals, const Live& live,
 Result<InvitationPlans> plan_all(const Globals& globals, const Live& live,
                                  const InviteFlags& flags) {
   if (!flags.list.empty()) return plan_list(globals, live, flags.list);
-  const auto plan =
-      invitation::plan(live.directory, live.client->welcome().level, flags.invitee, utc_now());
+  const auto plan = invitation::plan(live.directory, flags.invitee, utc_now());
   if (!plan) return plan.error();
   return InvitationPlans{*plan};
 }

@@ -16,8 +16,6 @@
 namespace vigie::cli {
 namespace {
 
-constexpr int key_change_attempts = 10;
-
 Result<KeyOutcome> send_key_change(const Globals& globals, const Live& live,
                                    const ChangeKey& change, KeyOutcome expected) {
   const auto answer = accepted(send_as_administrator(globals, live.place, *live.client, change));
@@ -40,35 +38,17 @@ Result<KeyOutcome> send_key_change(const Globals& globals, const Live& live,
 
 }  // namespace
 
-Result<KeyOutcome> apply_key_change(const Globals& globals, Live& live, const ChangeKey& change) {
-  const Level level = live.client->welcome().level;
-  const KeyId sender = level >= Level{11} ? live.client->welcome().key : KeyId{};
-  for (int left = key_change_attempts; true; --left) {
-    KeyOutcome outcome{live.directory, {}, {}};
-    const auto id = change_key(outcome.directory, change, utc_now(), sender);
-    if (!id) return id.error();
-    outcome.key = *id;
-    if (outcome.directory.version == live.directory.version) return outcome;
-    if (level >= Level{9}) return send_key_change(globals, live, change, std::move(outcome));
-    if (const auto known = check_level(outcome.directory, level); !known) return known.error();
-    if (const auto good = may_be_sent(outcome.directory, level, "directory"); !good) {
-      return good.error();
-    }
-    const auto answer = send_directory(globals, live.place, *live.client, outcome.directory);
-    if (answer) {
-      outcome.index = answer->index;
-      return outcome;
-    }
-    if (answer.error().code != Errc::busy || left == 1) return answer.error();
-    auto now = fetch_directory(globals, *live.client, true);
-    if (!now) return now.error();
-    live.directory = std::move(*now);
-  }
+Result<KeyOutcome> apply_key_change(const Globals& globals, const Live& live,
+                                    const ChangeKey& change) {
+  KeyOutcome outcome{live.directory, {}, {}};
+  const auto id = change_key(outcome.directory, change, utc_now(), live.client->welcome().key);
+  if (!id) return id.error();
+  outcome.key = *id;
+  if (outcome.directory.version == live.directory.version) return outcome;
+  return send_key_change(globals, live, change, std::move(outcome));
 }
 
 Result<std::set<KeyId>> account_keys(const Globals& globals, const Live& live) {
-  if (live.client->welcome().node_level < Level{12})
-    return Error{Errc::level_too_low, "this node cannot list the accounts: upgrade it"};
   const auto reply =
       ask<replies::DirectoryPart>(globals, *live.client, QueryKind::directory, "accounts");
   if (!reply) return reply.error();
@@ -115,15 +95,6 @@ int revoke_accounts(const Globals& globals) {
   }
   std::cerr << "accounts and invitations revoked: " << count << '\n';
   return Exit::ok;
-}
-
-Result<void> require_level(const client::Client& client, Level level, std::string_view needs) {
-  if (client.welcome().level >= level) return {};
-  return Error{
-      Errc::level_too_low,
-      fmt::format(
-          "{0} level {1}, and the level is {2}: upgrade every node, then run `vigie level {1}`",
-          needs, level.value, client.welcome().level.value)};
 }
 
 Result<PersonId> key_owner(const Directory& directory, const std::string& typed) {

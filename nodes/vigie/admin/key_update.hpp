@@ -1,4 +1,4 @@
-// Sends the change of one key to the federation, in the way that its level allows.
+// Sends the change of one key to the federation.
 #pragma once
 
 #include <set>
@@ -14,9 +14,8 @@ struct KeyOutcome {
   LogIndex index;  ///< 0: nothing changed
 };
 
-/// From level 9 on, only the change is sent. Below, the whole directory is, and `live` is fetched
-/// again if the directory changed in the meantime.
-Result<KeyOutcome> apply_key_change(const Globals& globals, Live& live, const ChangeKey& change);
+Result<KeyOutcome> apply_key_change(const Globals& globals, const Live& live,
+                                    const ChangeKey& change);
 
 /// The keys of `live` that are board accounts. @errors busy: the directory has changed meanwhile.
 Result<std::set<KeyId>> account_keys(const Globals& globals, const Live& live);
@@ -25,8 +24,6 @@ std::string person_line(const Directory& directory, const Person& person);
 /// `vigie key revoke --accounts`. @return The exit code.
 int revoke_accounts(const Globals& globals);
 
-/// @param needs Begins the error, such as "tokens need". @errors level_too_low.
-Result<void> require_level(const client::Client& client, Level level, std::string_view needs);
 /// The person of that name or id. @errors bad_value.
 Result<PersonId> key_owner(const Directory& directory, const std::string& typed);
 

@@ -63,8 +63,6 @@ int create_token(const Globals& globals, const TokenFlags& flags) {
   if (!change) return complain(change.error());
   auto live = ask_for_directory(globals, true);
   if (!live) return complain(live.error());
-  const auto supported = require_level(*live->client, Level{9}, "tokens need");
-  if (!supported) return complain(supported.error());
   const auto person = key_owner(live->directory, flags.person);
   if (!person) return complain(person.error());
   const std::string token = link::make_api_token();

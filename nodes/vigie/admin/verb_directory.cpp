@@ -7,7 +7,6 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "config/settings/directory_check.hpp"
 #include "config/settings/directory_file.hpp"
 #include "config/zones/zones.hpp"
@@ -38,12 +37,10 @@ void print(const settings::Problems& problems, const char* what_it_is) {
 }
 
 std::string summary(const Directory& d) {
-  const Level level = level_needed(d);
   return fmt::format(
-      "version {}: {} sites, {} establishments, {} agreements, {} people, {} keys, {} KiB{}",
+      "version {}: {} sites, {} establishments, {} agreements, {} people, {} keys, {} KiB",
       d.version, d.sites.size(), d.establishments.size(), d.agreements.size(), d.people.size(),
-      d.keys.size(), (request_bytes(d) + 1023) / 1024,
-      level > Level{1} ? " (needs level " + std::to_string(level.value) + ')' : "");
+      d.keys.size(), (request_bytes(d) + 1023) / 1024);
 }
 
 /// Tells what is wrong, and what may be. @return The exit code.
@@ -55,7 +52,7 @@ int tell_check(const Globals& globals, const settings::DirectoryCheck& found) {
              {"warnings", json_of(found.warnings)}};
     if (!found.problems.any()) {
       row["bytes"] = request_bytes(found.directory);
-      row["level"] = level_needed(found.directory).value;
+      row["level"] = level_min.value;  // every federation in service takes it
     }
     tell(globals, row, {});
   } else {
@@ -107,35 +104,25 @@ int show(const Globals& globals) {
   return Exit::ok;
 }
 
-void warn_of_revocations(const Directory& live, const Directory& wanted, Level level) {
+void warn_of_revocations(const Directory& live, const Directory& wanted) {
   for (const Key& key : wanted.keys) {
     const Key* known = key.person && !key.revoked ? live.key_with(key.key) : nullptr;
     if (!known || !known->revoked) continue;
     std::cerr << "warning: key " << key.id.value << " stays revoked: its owner needs a new one\n";
   }
-  if (room::levels::keeps_revocations(level)) return;
-  for (const Key& key : live.keys) {
-    if (!key.revoked || key.has_ended(utc_now()) || is_invitation(key)) continue;
-    const Person* owner = wanted.person(key.person);
-    if (!owner || owner->is_retired() || wanted.key_with(key.key)) continue;
-    std::cerr << "warning: the file omits the revoked key " << key.id.value
-              << ": an older file could then make it valid again\n";
-  }
 }
 
 /// Whose access the file ends or shortens: on purpose, or because it predates a change.
-std::vector<std::string> lost_access(const Directory& live, const Directory& wanted, Level level) {
+std::vector<std::string> lost_access(const Directory& live, const Directory& wanted) {
   std::vector<std::string> losses;
   for (const auto& [what, was, is] : presentation::earlier_ends(live, wanted)) {
     losses.push_back(fmt::format("shortens {}, from {} to {}{}", what, moment_text(was),
                                  moment_text(is), is <= utc_now() ? ": IT ENDS AT ONCE" : ""));
   }
-  const char* effect = room::levels::keeps_identities(level)
-                           ? ": applying it revokes their keys, tokens and accounts permanently"
-                           : "";
   for (const Person& person : live.people) {
     if (!person.is_retired() && !wanted.person(person.id))
-      losses.push_back("omits " + person.name + effect);
+      losses.push_back("omits " + person.name +
+                       ": applying it revokes their keys, tokens and accounts permanently");
   }
   for (const Key& key : live.keys) {
     const Person* owner = wanted.person(key.person);
@@ -146,7 +133,7 @@ std::vector<std::string> lost_access(const Directory& live, const Directory& wan
   return losses;
 }
 
-/// Scripts are not asked: since the first release, they may apply a file of any version.
+/// Scripts are not asked: they may apply a file of any version.
 bool confirms_old_file(const Globals& globals, std::uint32_t version, std::uint32_t live_version) {
   if (globals.json || !::isatty(STDIN_FILENO) || !::isatty(STDOUT_FILENO)) return true;
   std::cout << "The file has version " << version << ", but the directory is at " << live_version
@@ -160,17 +147,17 @@ bool confirms_old_file(const Globals& globals, std::uint32_t version, std::uint3
 
 /// What `wanted` would change in `live`. @errors also: it is another federation's.
 Result<settings::DirectoryDiff> compare(const Directory& live, const Directory& wanted,
-                                        const std::string& file, Level level) {
+                                        const std::string& file) {
   if (wanted.federation != live.federation) {
     return Error{Errc::wrong_federation, file + " is for federation \"" + wanted.federation +
                                              "\", but this federation is \"" + live.federation +
                                              '"'};
   }
-  auto found = settings::diff_directory(live, wanted, level, utc_now());
+  auto found = settings::diff_directory(live, wanted, utc_now());
   if (!found) return found;
-  for (const std::string& loss : lost_access(live, wanted, level))
+  for (const std::string& loss : lost_access(live, wanted))
     std::cerr << "warning: the file " << printable(loss) << '\n';
-  if (room::levels::keeps_identities(level)) warn_of_revocations(live, wanted, level);
+  warn_of_revocations(live, wanted);
   return found;
 }
 
@@ -180,7 +167,7 @@ int diff(const Globals& globals, const std::string& file) {
   const auto now = ask_for_directory(globals, true);
   if (!now) return complain(now.error());
   const Directory& live = now->directory;
-  const auto found = compare(live, *wanted, file, now->client->welcome().level);
+  const auto found = compare(live, *wanted, file);
   if (!found) return complain(found.error());
   if (globals.json) {
     tell(globals, diff_row(*found), {});
@@ -205,7 +192,7 @@ int carry_out(const Globals& globals, const Place& place, client::Client& client
 }
 
 int apply(const Globals& globals, const std::string& file, bool is_dry, bool anew) {
-  auto checked = check_all(file);
+  const auto checked = check_all(file);
   if (!checked) return complain(checked.error());
   if (checked->problems.any()) return tell_check(globals, *checked);
   const auto now = ask_for_directory(globals, true);
@@ -213,16 +200,8 @@ int apply(const Globals& globals, const std::string& file, bool is_dry, bool ane
   const Directory& live = now->directory;
   Directory wanted = checked->directory;
   wanted.version = live.version + 1;
-  const Level level = now->client->welcome().level;
-  if (!room::levels::keeps_dates_and_viewers(level) && drop_dates_and_viewers(wanted)) {
-    checked->warnings.add(1, "level",
-                          std::to_string(level.value) +
-                              ", which does not support key dates and hospitals' image addresses: "
-                              "they are left out",
-                          "6 (`vigie level 6`); then apply this file again");
-  }
-  if (const auto good = may_be_sent(wanted, level, file); !good) return complain(good.error());
-  const auto found = compare(live, wanted, file, level);
+  if (const auto good = may_be_sent(wanted, file); !good) return complain(good.error());
+  const auto found = compare(live, wanted, file);
   if (!found) return complain(found.error());
   Json row = diff_row(*found);
   row["warnings"] = json_of(checked->warnings);
@@ -234,7 +213,7 @@ int apply(const Globals& globals, const std::string& file, bool is_dry, bool ane
   }
   if (!is_dry && (anew || !found->is_empty())) {
     const std::uint32_t version = checked->directory.version;
-    const bool may_undo = version != live.version && !lost_access(live, wanted, level).empty();
+    const bool may_undo = version != live.version && !lost_access(live, wanted).empty();
     if (may_undo && !confirms_old_file(globals, version, live.version))
       return complain(bad_value("nothing was applied: start from `vigie directory show`")),
              Exit::usage;
@@ -263,8 +242,6 @@ Result<Person> person_to_retire(const Directory& directory, const std::string& t
 int retire(const Globals& globals, const std::string& typed) {
   const auto now = ask_for_directory(globals, true);
   if (!now) return complain(now.error());
-  const auto supported = require_level(*now->client, Level{10}, "retiring a person needs");
-  if (!supported) return complain(supported.error());
   const auto person = person_to_retire(now->directory, typed);
   if (!person) return complain(person.error());
   const auto answer =

@@ -90,7 +90,7 @@ std::string end_of(const Key& key) {
   return key.until ? name + " expires " + moment_text(key.until) : name + " does not expire";
 }
 
-int change_and_report(const Globals& globals, Live& live, const ChangeKey& change) {
+int change_and_report(const Globals& globals, const Live& live, const ChangeKey& change) {
   const auto done = apply_key_change(globals, live, change);
   if (!done) return complain(done.error());
   const Key& key = *std::ranges::find(done->directory.keys, done->key, &Key::id);
@@ -115,9 +115,6 @@ int confirm(const Globals& globals, const ConfirmFlags& flags) {
   if (!change) return complain(change.error());
   auto live = ask_for_directory(globals, true);
   if (!live) return complain(live.error());
-  // At a lower level the key would never expire.
-  const auto supported = require_level(*live->client, Level{6}, "key expiry needs");
-  if (!supported) return complain(supported.error());
   const auto person = key_owner(live->directory, flags.person);
   if (!person) return complain(person.error());
   change->person = *person;
@@ -145,15 +142,7 @@ Result<const Key*> key_named(const Directory& directory, const std::string& type
 
 Result<Answer> send_rotation(const Globals& globals, const Place& place, client::Client& client,
                              Role role, const RotateKey& change) {
-  if (const auto known = require_level(client, Level{7}, "key rotation needs"); !known)
-    return known.error();
-  SiteId site;
-  if (role == Role::reader && client.welcome().node_level < Level{11}) {  // it cannot find a centre
-    const auto directory = fetch_directory(globals, client, false);
-    if (!directory) return directory.error();
-    site = centre_of_reader(*directory, client.welcome().person, place.client.post, utc_now());
-  }
-  return accepted(send_once(globals, client, {place.client.person, role, site}, change));
+  return accepted(send_once(globals, client, {place.client.person, role}, change));
 }
 
 /// Does the centre's node show that key to its clients? @errors not_found: nobody can look.
@@ -315,7 +304,7 @@ void add_confirm(CLI::App& key, Globals& globals, int& code) {
                      "the key may open sessions for any person of that person's centre, except as "
                      "administrator, auditor or board");
   verb->add_option("--role", flags->role,
-                   "limit a new key to this one of the person's roles, permanently; needs level 9")
+                   "limit a new key to this one of the person's roles, permanently")
       ->excludes(concentrator);
 }
 

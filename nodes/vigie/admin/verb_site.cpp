@@ -97,15 +97,6 @@ int wait_for(const Globals& globals, client::Client& client, SiteChange what,
   return Exit::ok;
 }
 
-/// A node of an older release cannot connect to an IPv6 address, and does not know `move_site`.
-Result<void> need_level_9(const client::Client& client, const std::string& what) {
-  const Level level = client.welcome().level;
-  if (level >= Level{9}) return {};
-  return Error{Errc::level_too_low, what + " needs level 9, and the level is " +
-                                        std::to_string(level.value) +
-                                        ": upgrade every node, then check `vigie level`"};
-}
-
 int move_centre(const Globals& globals, const SiteFlags& flags) {
   const auto order = order_of(SiteChange::none, flags);
   if (!order) return complain(order.error());
@@ -116,9 +107,6 @@ int move_centre(const Globals& globals, const SiteFlags& flags) {
   }
   const auto node = open_connection(globals);
   if (!node) return complain(node.error());
-  if (const auto known = need_level_9(*node->client, "`site move`"); !known) {
-    return complain(known.error());
-  }
   const auto answer = accepted(send_as_administrator(globals, node->place, *node->client, move));
   if (!answer) return complain(answer.error());
   tell(globals, {{"site", move.site}, {"address", move.address}, {"index", answer->index.value}},
@@ -133,11 +121,6 @@ int change_site(const Globals& globals, SiteChange what, const SiteFlags& flags)
   if (!order) return complain(order.error());
   const auto node = open_connection(globals);
   if (!node) return complain(node.error());
-  if (order->site.address.starts_with('[')) {
-    if (const auto known = need_level_9(*node->client, "an IPv6 address"); !known) {
-      return complain(known.error());
-    }
-  }
   const auto answer = accepted(send_as_administrator(globals, node->place, *node->client, *order));
   if (!answer) return complain(answer.error());
   const int waited = flags.wait_s > 0

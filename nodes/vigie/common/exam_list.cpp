@@ -42,10 +42,9 @@ std::vector<replies::ExamRow> most_urgent_first(const replies::ExamList& list) {
 std::string cut_list_note(const replies::ExamList& list, Language language) {
   if (list.complete) return {};
   const bool is_french = language == Language::french;
-  std::string note = is_french
-                         ? fmt::format("LISTE INCOMPLÈTE : {} examens affichés", list.exams.size())
-                         : fmt::format("LIST CUT: {} exams shown", list.exams.size());
-  if (list.extras.lacks("matching")) return note;  // a node of an earlier release
+  const std::string note =
+      is_french ? fmt::format("LISTE INCOMPLÈTE : {} examens affichés", list.exams.size())
+                : fmt::format("LIST CUT: {} exams shown", list.exams.size());
   return fmt::format("{} {} {} ({})", note, is_french ? "sur" : "of", list.matching,
                      totals_by_urgency(list));
 }

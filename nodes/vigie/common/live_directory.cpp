@@ -6,7 +6,6 @@
 #include "config/settings/directory_check.hpp"
 #include "messages/codec/directory_codec.hpp"
 #include "messages/replies/directory.hpp"
-#include "messages/types/base/limits.hpp"
 #include "nodes/client/directory_parts.hpp"
 #include "nodes/client/session.hpp"
 #include "nodes/vigie/common/hours.hpp"
@@ -29,14 +28,6 @@ Globals with_time_for(const Directory& directory, Globals globals) {
 
 std::size_t request_bytes(const Directory& directory) {
   return client::frame_bytes(ClientRequest{{}, {}, {}, {}, ApplyDirectory{directory}});
-}
-
-Level level_needed(const Directory& directory) {
-  if (needs_level_11(directory)) return Level{11};
-  if (needs_level_10(directory)) return Level{10};
-  if (needs_level_9(directory)) return Level{9};
-  return request_bytes(directory) > limits::directory_frame_bytes ? large_directory_level
-                                                                  : Level{1};
 }
 
 Result<Directory> fetch_directory(const Globals& globals, client::Client& client,
@@ -101,18 +92,11 @@ std::string diff_text(const settings::DirectoryDiff& diff) {
   return diff.is_empty() ? "no difference\n" : settings::text_of(diff);
 }
 
-Result<void> may_be_sent(const Directory& wanted, Level level, const std::string& what) {
-  if (!has_administrator(wanted, utc_now())) {
-    return bad_value(what +
-                     ": no administrator has a key that stays valid, so the "
-                     "directory could never be changed again");
-  }
-  if (const auto supported = check_level(wanted, level); !supported) {
-    return Error{supported.error().code, what + ": " + supported.error().what};
-  }
-  if (level >= level_needed(wanted)) return {};
-  return Error{Errc::level_too_low, what + ": " + std::to_string(request_bytes(wanted) / 1024) +
-                                        " KiB: " + client::large_directory_advice(level)};
+Result<void> may_be_sent(const Directory& wanted, const std::string& what) {
+  if (has_administrator(wanted, utc_now())) return {};
+  return bad_value(what +
+                   ": no administrator has a key that stays valid, so the "
+                   "directory could never be changed again");
 }
 
 Result<Answer> send_as_administrator(const Globals& globals, const Place& place,
@@ -129,8 +113,7 @@ Result<Answer> send_directory(const Globals& globals, const Place& place, client
   if (!answer || answer->code == Errc::ok) return answer;
   const auto now = fetch_directory(globals, client, true);
   const auto is_in_force = [&] {
-    const auto difference =
-        settings::diff_directory(*now, directory, client.welcome().level, utc_now());
+    const auto difference = settings::diff_directory(*now, directory, utc_now());
     return difference && difference->is_empty();
   };
   if (now && now->version == directory.version &&

@@ -28,10 +28,8 @@ std::string diff_text(const settings::DirectoryDiff& diff);
 
 /// The size of the request that applies `directory`.
 std::size_t request_bytes(const Directory& directory);
-/// The lowest level at which a federation takes this directory.
-Level level_needed(const Directory& directory);
-/// Can `wanted` replace the directory of a federation at `level`? @param what Begins the error.
-Result<void> may_be_sent(const Directory& wanted, Level level, const std::string& what);
+/// Can `wanted` replace a federation's directory? @param what Begins the error.
+Result<void> may_be_sent(const Directory& wanted, const std::string& what);
 
 /// Sends one command in a session of its own. A refusal is an Answer, not an error.
 Result<Answer> send_as_administrator(const Globals& globals, const Place& place,

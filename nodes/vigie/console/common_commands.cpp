@@ -166,9 +166,7 @@ void Console::query_open_or_closed(Query query, OnReply<Json> then) {
     closed.kind = QueryKind::search;
     closed.argument = Json{{is_why ? "why" : "exam", query.argument}}.dump(
         -1, ' ', false, Json::error_handler_t::replace);
-    send_query(std::move(closed), [reply, print_one](const QueryReply& archived) {
-      print_one(archived.code == Errc::unknown_command ? reply : archived);  // an older node
-    });
+    send_query(std::move(closed), print_one);
   });
 }
 
@@ -216,7 +214,6 @@ void Console::show_messages(const replies::ExamDetail& exam, Role role, const st
 
 void Console::list_messages(Role role, bool is_asked) {
   if (is_asked) shown_messages_.clear();
-  // A node below level 9 refuses this filter, and has no messages.
   query_quietly<replies::ExamList>("messages", [this, role, is_asked](const auto& reply) {
     bool any = false;
     for (const auto& row : reply.exams) {

@@ -160,7 +160,7 @@ void Console::look_at_kept() {
       });
     }
   };
-  query_quietly<replies::KeptReports>(person, tell_all);  // an older node does not know it
+  query_quietly<replies::KeptReports>(person, tell_all);
 }
 
 /// Another centre kept them: whether they are in the room this one knows too.
@@ -240,7 +240,7 @@ void Console::write(Errand errand, const std::string& begun) {
 void Console::emit_if_truncated(const replies::ExamList& reply) const {
   const std::string note = cut_list_note(reply, Language::french);
   if (note.empty()) return;
-  emit("cut", {{"matching", reply.extras.lacks("matching") ? Json() : Json(reply.matching)}}, note);
+  emit("cut", {{"matching", reply.matching}}, note);
 }
 
 void Console::settle_late(const std::string& number, bool adopt, std::function<void(bool)> then) {
@@ -373,18 +373,6 @@ void Console::tell_done(const Command& command, const Answer& answer) const {
        start + (is_same ? "c'est déjà son urgence, rien n'est changé" : said(command)) +
            (more.empty() ? "" : " ; " + more) +
            (withdraws ? " ; son auteur en écrit un nouveau : rectifier " + number + " TEXTE" : ""));
-}
-
-/// Below level 12, the record of a call does not close the task.
-void Console::remind_of_critical(const std::string& exam, Role role) const {
-  query_quietly<replies::ExamDetail>(exam, [this, exam, role](const auto& row) {
-    show_critical(row);
-    if (!row.has(TaskKind::critical_result)) return;
-    const bool may = may_close(role, owner_of(TaskKind::critical_result));
-    emit_usage(exam + " : la tâche « " + in_french(Group::task, "critical_result") + " » reste ; " +
-               (may ? "fait " + exam + " critique A_QUI : c'est fait"
-                    : "la régulation la clôt, ou l'hôpital qui l'accuse"));
-  });
 }
 
 void Console::show_first(ExamId id, const std::string& what,

@@ -208,7 +208,6 @@ class Console : public Worker {
   UnsentInput::Item unsent_text(const Command& report) const;
   int give_back_texts(int code) const;
   void tell_done(const Command& command, const Answer& answer) const;
-  void remind_of_critical(const std::string& exam, Role role) const;
   void at_connection(const client::ConnectionNews& news) override;
   /// Reports that no centre answers or, at a cut-off centre, the hospitals that try to send.
   void report_outage();

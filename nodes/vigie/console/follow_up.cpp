@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/console/desk.hpp"
 
@@ -28,7 +27,7 @@ void Console::poll_waits() {
   due.role = waits_->role();
   send_query(std::move(due), [this](const QueryReply& reply) {
     is_asking_waits_ = false;
-    has_waits_ = reply.code == Errc::ok;  // an older node refuses the filter
+    has_waits_ = reply.code == Errc::ok;
     const auto list = replies::read<replies::ExamList>(json_in(reply));
     if (has_waits_) announce_waits(list);
     // A long list costs the node more: a full one is read every 25 seconds.
@@ -154,9 +153,6 @@ void Console::record_call(client::Session& session, const RecordCall& typed,
     if (pending_instructions(exam).empty() && !exam.has(call) &&
         !printed_instructions_.contains(exam.id))
       return fail(exam.exam + " : aucune consigne à transmettre ; un résultat se note par dire");
-    if (exam.has(call) && exam.to_hospital.empty() &&
-        !room::levels::tracks_instructions(client_->welcome().level))
-      return send_and_report(session, CloseTask{typed.exam, call, typed.to}, then);
     const auto through = instructions_seen(exam, Role::none);
     if (!through) return fail({});
     printed_instructions_.erase(exam.id);
@@ -186,14 +182,14 @@ void Console::tell_result(client::Session& session, TellResult call,
                           const std::function<void(bool)>& then) {
   if (const auto printed = printed_results_.find(call.exam); printed != printed_results_.end())
     call.seen = printed->second;
-  send(session, call, [this, call, then, role = session.wish().role](const Answer& answer) {
+  send(session, call, [this, call, then](const Answer& answer) {
     const bool is_done = answer.code == Errc::ok;
     is_done ? tell_done(call, answer) : refused(call, answer);
     if (answer.reason.why == Why::newer_result) {
       show_newer_result(call.exam);
     } else if (is_done) {
       printed_results_.erase(call.exam);
-      if (is_interactive()) remind_of_critical(place_.exam(call.exam), role);
+      if (is_interactive()) show_critical(call.exam);
     }
     if (then) then(is_done);
   });

@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "messages/support/timestamps.hpp"
-#include "messages/workflow/service.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/console/desk.hpp"
@@ -220,9 +219,8 @@ class Organiser : public Console {
   }
 
   void list_centres() {
-    ask(QueryKind::status, {}, [this](Json status) {
-      presentation::add_missing_service_keys(status);
-      for (const auto& site : replies::read<replies::Status>(status).sites) {
+    ask<replies::Status>({}, [this](const replies::Status& status) {
+      for (const auto& site : status.sites) {
         emit("centre", replies::to_json(site), centre_text(site, place_));
       }
       end_step(true);

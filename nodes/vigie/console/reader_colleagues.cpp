@@ -2,7 +2,6 @@
 // countersignature (T59, T60, T62).
 #include <fmt/core.h>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "messages/workflow/report_view.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 #include "nodes/vigie/console/reader_console.hpp"
@@ -120,7 +119,7 @@ std::string ReaderConsole::destination_note(const std::string& number) {
     return "ce texte n'est qu'une RÉPONSE à l'auteur, et ne change pas son compte rendu (sinon : "
            "non, puis contresigner)";
   }
-  if (watched.purpose == Purpose::region && room::levels::joins_regions(client_->welcome().level))
+  if (watched.purpose == Purpose::region)
     return "ce texte part tout de suite, sous votre nom, dans le compte rendu de " + watched.parent;
   if (shown_.awaits_review && place_.exam(shown_.exam()) == number)
     return "ce texte partira comme PRÉLIMINAIRE : la lecture d'un confrère est attendue";

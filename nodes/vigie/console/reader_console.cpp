@@ -83,10 +83,8 @@ void ReaderConsole::show_mode(const ReaderState& state) {
   const bool is_imposed = state.off_duty != OffDuty::none || !text.empty();
   if (is_imposed) calling_about_ = {};
   if (std::exchange(announced_mode_, state.mode) == state.mode && !is_imposed) return;
-  // Below level 11 the state can lack the cause.
-  const bool is_audible = is_imposed || client_->welcome().level < Level{11};
   if (state.mode != ReaderMode::free)
-    return emit_away(text, is_audible ? Alert::ring : Alert::none);
+    return emit_away(text, is_imposed ? Alert::ring : Alert::none);
   emit("mode", {{"mode", "libre"}, {"text", text}}, "vous êtes de nouveau libre");
 }
 
@@ -123,9 +121,6 @@ void ReaderConsole::taken_away(const Event& event) {
 
 std::string ReaderConsole::what_now(const Event& event) const {
   const std::string exam = place_.exam(event.exam);
-  const bool is_notified = client_->welcome().level >= Level{3};  // else nobody else says so
-  if (event.kind == EventKind::offer_expired && !is_notified)
-    return " ; vous êtes noté absent, libre : vous êtes de retour";
   if (event.kind == EventKind::read_suspended) return " ; reprendre " + exam + " le ramène";
   const bool is_signed = event.kind == EventKind::read_taken_over && event.text == "signed";
   if (is_signed) return " ; le compte rendu d'un autre est signé";

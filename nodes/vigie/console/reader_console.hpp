@@ -78,8 +78,7 @@ class ReaderConsole : public Console {
     std::optional<KnownOrder> seen;   ///< as `vu` acknowledged it
     presentation::ReportFile file;    ///< as last fetched; `order` may be newer
     replies::ReportRow unsent;        ///< the reader's newest text that is held for a review
-    bool is_withdrawn = false;
-    std::uint32_t revision = 0;  ///< as printed before the text began, or acknowledged since
+    std::uint32_t revision = 0;       ///< as printed before the text began, or acknowledged since
     /// For a program's text: as it accepted the exam or typed `vu`. With 0, the room decides.
     std::uint32_t known_revision = 0;
     std::optional<Command> unconfirmed;  ///< a program's text that the room holds for its side

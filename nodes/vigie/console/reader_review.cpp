@@ -51,7 +51,7 @@ KnownOrder order_in(const replies::ExamDetail& exam) {
 
 /// The values that an acknowledgement covers are equal.
 bool is_same_order(const KnownOrder& a, const KnownOrder& b) {
-  if (a.revision > 1 || b.revision > 1) return a.revision == b.revision;  // from level 10 on
+  if (a.revision > 1 || b.revision > 1) return a.revision == b.revision;
   return a.modality == b.modality && a.side == b.side && a.procedure == b.procedure;
 }
 
@@ -169,7 +169,6 @@ void ReaderConsole::fetch_order(const std::string& number, const std::function<v
     watched.order = order_in(exam);
     watched.order.phone = phone_to_call(place_, exam.establishment, exam.callback_phone);
     note_texts(exam);
-    watched.is_withdrawn = exam.has(TaskKind::new_report);
     watched.unsent = {};
     for (const replies::ReportRow& one : exam.reports) {
       if (one.held && !one.settled && one.author == place_.name) watched.unsent = one;
@@ -249,9 +248,6 @@ Review ReaderConsole::review(const std::string& number, const std::string& word,
   if (std::string note = destination_note(number); !note.empty() && word == "signer")
     out.notes.push_back(std::move(note));
   if (word == "rectifier") review_correction(watched.file.report, text, out);
-  // From level 11 on, the room refuses it.
-  if (word == "completer" && watched.is_withdrawn && client_->welcome().level < Level{11})
-    out.refusal = text_of(Reason{Why::report_withdrawn}, Language::french) + " (rectifier)";
   if (text == watched.unsent.text)
     out.notes.push_back("c'est votre texte soumis à relecture" +
                         critical_mark(watched.unsent.critical, ""));
@@ -275,7 +271,7 @@ void ReaderConsole::complete_revision(ReviseReport& revision) {
   revision.seen = confirmed_answers(revision.exam);
   revision.side_check = side_check_of(revision.exam, revision.text);
   if (!revision.critical.empty() || revision.drops_critical || !is_interactive()) return;
-  // Below level 10 the room does not carry a report's critical mark over to its correction.
+  // The room would keep the mark by itself, but the console needs it to prompt for the call.
   if (revision.kind == ReportKind::correction) revision.critical = watched.file.critical;
   if (watched.unsent.held_as == revision.kind &&
       (revision.text == watched.unsent.text || !watched.unsent.critical.empty()))

@@ -1,22 +1,20 @@
 // The reader's console after a signature that waits for a review or a region (T60).
 //
-// The author is free, so `signer` may by now mean another exam. A piped program of release 0.3.0
-// does not know that: it waits for `heard ChildRead` and signs again, without naming the exam. The
-// console therefore withholds that line during another exam, and recognises the repeated text.
+// The author is free, so `signer` may by now mean another exam. A piped program may still wait
+// for `heard ChildRead` and sign again, without naming the exam. The console therefore withholds
+// that line during another exam, and recognises the repeated text.
 #include <fmt/core.h>
 
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "nodes/vigie/console/reader_console.hpp"
 
 namespace vigie::cli {
 
 bool ReaderConsole::is_submission(const Answer& answer) const {
   if (!is_interactive() && shown_.accept == AcceptMode::automatic) return false;
-  return answer.reason.why == Why::kept_preliminary && answer.code != Errc::limit_reached &&
-         room::levels::frees_waiting_author(client_->welcome().level);
+  return answer.reason.why == Why::kept_preliminary && answer.code != Errc::limit_reached;
 }
 
 ReaderConsole::SubmittedText* ReaderConsole::submission_of(const std::string& number) {

@@ -254,7 +254,7 @@ class Technologists : public Console {
     return Arguments{*exam, *counts};
   }
 
-  /// An unacknowledged change stops a person at every level. A program gets the room's answer.
+  /// An unacknowledged change stops a person. A program gets the room's answer.
   bool may_proceed(ExamId exam) const {
     if (!changes_.contains(exam)) return true;
     ask_for_acknowledgement(exam);

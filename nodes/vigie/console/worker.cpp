@@ -235,7 +235,7 @@ Result<void> Worker::open_reader(client::SessionHandler session_handler) {
   auto wished = wish(Role::reader, Desk::reader);
   wished.accept = accept_mode();
   wished.reports_contact = wished.restores_mode = true;
-  if (!wished.site && (!place_.client.site.empty() || client_->welcome().node_level < Level{11})) {
+  if (!wished.site && !place_.client.site.empty()) {
     return Error{Errc::bad_configuration,
                  place_.file.string() + ": set `site` to the name of the reader's centre"};
   }

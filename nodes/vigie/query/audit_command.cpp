@@ -41,9 +41,6 @@ Result<audit::Page> ask_for_page(const Globals& globals, client::Client& client,
       await_reply(client, {0, QueryKind::audit, audit::to_json(request), {}}, globals.patience_s);
   if (!reply) return reply.error();
   if (reply->code == Errc::ok) return audit::parse_page(reply->json);
-  if (reply->code == Errc::unknown_command) {
-    return Error{reply->code, "its node is of a release without an audit trail"};
-  }
   const std::string reason = refusal_reason(*reply);
   return Error{reply->code, reason.empty() ? std::string(errc_info(reply->code).text) : reason};
 }
@@ -213,17 +210,11 @@ void fetch_pages(const AuditSources& sources, audit::Search& search) {
 }
 
 /// Returns once the first line is found, or none is.
-audit::Search begin_audit_search(const AuditSources& sources, audit::PageRequest request) {
+audit::Search begin_audit_search(const AuditSources& sources, const audit::PageRequest& request) {
   std::vector<SiteId> sites;
   for (const audit::Source& source : sources.trails) sites.push_back(source.site);
   audit::Search search(request, sites);
-  while (!search.front() && !search.is_done()) {
-    fetch_pages(sources, search);
-    if (!search.needs_oldest_first()) continue;
-    std::cerr << "vigie: oldest first, because a centre runs an earlier release\n";
-    request.newest_first = false;
-    search = {request, sites};
-  }
+  while (!search.front() && !search.is_done()) fetch_pages(sources, search);
   return search;
 }
 

@@ -313,7 +313,7 @@ int check_federation(Findings& out, const Globals& globals,
   const CentreSource& shared = source->freshest();
   if (site) check_node_key(out, *site, *place, shared.client->welcome());
   const auto is_out = [](const replies::CentreStatus& row) { return !is_in_service(row); };
-  if (is_in_service(status) && std::ranges::none_of(status.sites, is_out)) {
+  if (status.in_service && std::ranges::none_of(status.sites, is_out)) {
     out.fine.push_back(fmt::format("centres: {0} of {0} in service, according to {1}",
                                    status.sites.size(), status.served_by));
   }
@@ -325,12 +325,12 @@ int check_federation(Findings& out, const Globals& globals,
   auto directory = fetch_directory(globals, *shared.client, false);
   if (directory) {
     out.directory = std::move(*directory);
-  } else if (is_in_service(status)) {
+  } else if (status.in_service) {
     out.warnings.push_back({"cannot check the privacy settings: the directory could not be read (" +
                                 std::string(errc_name(directory.error().code)) + ')',
                             "ops/docs/security.md"});
   }
-  return is_in_service(shared.status) ? int{Exit::ok} : int{unavailable};
+  return shared.status.in_service ? int{Exit::ok} : int{unavailable};
 }
 
 /// A centre's board.toml is beside its site.toml.

@@ -32,7 +32,6 @@ std::string phone_advice(const auto& row) {
          (row.phone.empty() ? "`vigie exam " + row.exam + "` shows the number" : row.phone);
 }
 
-/// An older node sends no `reason`, so the state decides first.
 std::string delivery_reason(const replies::DeliveryIncident& row) {
   if (row.state == replies::DeliveryStatus::failed) {
     return fmt::format("delivery to {} failed{} and is {} retried", row.recipient,
@@ -118,8 +117,7 @@ std::vector<std::string> incident_lines(const replies::Incidents& incidents,
   for (const StatusProblem& one : listed.troubles) rest.push_back(one.what);
   for (const auto& row : incidents.refused) rest.push_back(refused_line(row));
   for (const auto& row : incidents.late) rest.push_back(late_line(row));
-  for (const auto& row : incidents.waits.value_or(std::vector<replies::WaitGroup>{}))
-    rest.push_back(wait_group_line(row));
+  for (const auto& row : incidents.waits) rest.push_back(wait_group_line(row));
   for (const auto& row : incidents.deliveries) group_of(row).push_back(delivery_line(row));
   for (const auto& row : incidents.kept) group_of(row).push_back(stored_line(row));
   for (const auto& row : incidents.parked) rest.push_back(parked_line(row));

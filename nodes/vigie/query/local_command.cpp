@@ -23,7 +23,8 @@ std::string who_confirms(const replies::LocalRoom& reply) {
 }
 
 std::string obstacle_text(const std::string& code) {
-  if (code == "level_too_low") return "the federation is below level 9";
+  if (code == "level_too_low")
+    return "its data is below level 12, and rises once a quorum runs 0.4.0 or later";
   if (code == "out_of_federation") return "its node is starting, quarantined or removed";
   if (code == "disk_stalled") return "its disk has stalled";
   return code == "journal_unusable" ? "the journal of its local room cannot be used" : code;

@@ -121,9 +121,7 @@ Result<replies::SearchResults> ask_search(const Globals& globals, const SearchOp
   if (!query) return query.error();
   const auto node = open_connection(globals);
   if (!node) return node.error();
-  auto reply = ask<replies::SearchResults>(globals, *node->client, *query);
-  if (reply || reply.error().code != Errc::unknown_command) return reply;
-  return Error{Errc::unknown_command, "this centre's release has no search; upgrade it"};
+  return ask<replies::SearchResults>(globals, *node->client, *query);
 }
 
 int search_exams(const Globals& globals, const SearchOptions& options) {

@@ -18,12 +18,6 @@ struct ParallelQuery {
   bool is_over = false;
 };
 
-/// 2: in service. 1: an older release that has a leader. 0: out of service.
-int reliability(const replies::Status& status) {
-  if (!is_in_service(status)) return 0;
-  return status.extras.lacks("in_service") ? 1 : 2;
-}
-
 std::shared_ptr<ParallelQuery> start_query(client::Client& client, QueryKind kind) {
   auto query = std::make_shared<ParallelQuery>();
   client.on_connection = [query](const client::ConnectionNews& news) {
@@ -43,7 +37,7 @@ std::vector<std::string> centres_to_ask(const Place& place, const replies::Statu
     const auto row = std::ranges::find(status.sites, centre.site, &replies::CentreStatus::site);
     const bool is_calm = row == status.sites.end() || (is_in_service(*row) && row->local_room &&
                                                        !has_local_work(*row->local_room));
-    if (centre.site != status.served_by && !(is_calm && reliability(status) == 2))
+    if (centre.site != status.served_by && !(is_calm && status.in_service))
       names.push_back(centre.site);
   }
   return names;
@@ -63,12 +57,12 @@ void merge_status(replies::Status& status, const replies::Status& other, bool is
   const bool is_unreachable = row->service_problem == replies::ServiceProblem::unreachable;
   if (is_unreachable && own->mode == replies::CentreMode::cut_off) {
     row->service_problem = own->service_problem;  // its node is running
-  } else if (!is_in_service(status) && reliability(other) == 2) {
+  } else if (!status.in_service && other.in_service) {
     const Millis last_contact = row->last_contact_ms;
     *row = *own;
     row->last_contact_ms = last_contact;
   }
-  if (!other.extras.lacks("local_room")) row->local_room = other.local_room;
+  row->local_room = other.local_room;
   const auto knows_better = [&](const replies::Outstanding& one) {
     const bool is_shared = one.site.empty() || one.kind == replies::OutstandingKind::resend;
     return is_shared ? is_freshest : one.site == other.served_by;
@@ -124,7 +118,7 @@ void add_local_incidents(const Globals& globals, const CentreSource& centre,
   append(all.images, local->images);
   append(all.tasks, local->tasks);
   append(all.refused, local->refused);
-  if (local->waits) waits.emplace_back(&centre, *local->waits);
+  waits.emplace_back(&centre, local->waits);
   if (local->moved) append(all.moved ? *all.moved : all.moved.emplace(), *local->moved);
   all.complete = all.complete && local->complete;
 }
@@ -137,7 +131,7 @@ Result<replies::Incidents> gather_incidents(const Globals& globals, const Status
   if (!all) return all;
   add_stored_reports(*all, std::exchange(all->kept, {}), shared.status.served_by);
   all->served_by = source.status.served_by;
-  all->in_service = is_in_service(source.status);
+  all->in_service = source.status.in_service;
   all->outstanding = source.status.outstanding;
   const auto add = [&](const CentreSource& centre) {
     add_local_incidents(globals, centre, *all, local_waits);
@@ -185,22 +179,19 @@ Result<replies::Incidents> add_problems(const Globals& globals, StatusSource& so
   LocalWaits local_waits;
   auto incidents = gather_incidents(globals, source, local_waits);
   presentation::ProblemFacts facts{source.status, std::nullopt, utc_now()};
+  if (incidents) facts.incidents = *incidents;
   // A hospital's or an auditor's key may judge only the centres.
-  if (incidents || incidents.error().code == Errc::unauthorised)
-    facts.incidents = incidents ? *incidents : replies::Incidents{};
+  facts.may_list_incidents = incidents || incidents.error().code != Errc::unauthorised;
   const replies::Status& shared = source.freshest().status;
   facts.status.duty = shared.duty;
   source.status.problems = all_problems(facts, local_waits);
   for (replies::Problem& row : *source.status.problems) {
-    if (row.kind == "no_service" && is_in_service(shared))
+    if (row.kind == "no_service" && shared.in_service)
       row.runbook = "ops/docs/runbook-alerts.md#vigiecutoff";
   }
   if (!incidents) return incidents;
   incidents->problems = source.status.problems;
-  for (const auto& [centre, waits] : local_waits) {
-    if (!incidents->waits) incidents->waits.emplace();
-    std::ranges::copy(waits, std::back_inserter(*incidents->waits));
-  }
+  for (const auto& [centre, waits] : local_waits) incidents->waits.append_range(waits);
   return incidents;
 }
 
@@ -242,7 +233,7 @@ std::vector<CentreReply> ask_each(const Globals& globals, const Place& place,
 const CentreSource& StatusSource::freshest() const {
   const CentreSource* best = this;
   for (const CentreSource& other : others) {
-    if (reliability(other.status) > reliability(best->status)) best = &other;
+    if (other.status.in_service && !best->status.in_service) best = &other;
   }
   return *best;
 }
@@ -258,18 +249,16 @@ Result<StatusSource> ask_status(const Globals& globals, Place place, const std::
   if (!status) return status.error();
   StatusSource source{{std::move(*client), std::move(*status)}};
   // A client with several centres would leave this one before the caller's next query.
-  if (Place there = place;
-      !is_in_service(source.status) && keep_only(there, source.status.served_by)) {
+  if (Place there = place; !source.status.in_service && keep_only(there, source.status.served_by)) {
     if (auto pinned = connect(globals, there)) source.client = std::move(*pinned);
   }
   Globals brief = globals;
-  if (reliability(source.status) == 2)
-    brief.patience_s = std::min(brief.patience_s, others_timeout_s);
+  if (source.status.in_service) brief.patience_s = std::min(brief.patience_s, others_timeout_s);
   const std::string first = source.status.served_by;
-  const bool was_in_service = is_in_service(source.status);
+  const bool was_in_service = source.status.in_service;
   const auto rank = [&](const replies::Status& one) {
     const bool is_home = one.served_by == place.client.centres.front().site;
-    return std::pair(is_home && answers_for_itself(one), reliability(one));
+    return std::pair(is_home && answers_for_itself(one), one.in_service);
   };
   for (CentreReply& reply :
        ask_each(brief, place, centres_to_ask(place, source.status), QueryKind::status)) {
@@ -279,7 +268,7 @@ Result<StatusSource> ask_status(const Globals& globals, Place place, const std::
   }
   for (const CentreSource& other : source.others)
     merge_status(source.status, other.status, &other == &source.freshest());
-  if (!was_in_service && is_in_service(source.status)) {
+  if (!was_in_service && source.status.in_service) {
     std::cerr << "vigie: " << first << " is out of service; this answer is from "
               << printable(source.status.served_by) << '\n';
   }

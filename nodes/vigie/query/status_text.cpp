@@ -37,7 +37,7 @@ std::string undelivered_cell(const replies::CentreStatus& row) {
 /// A centre that is out of service cannot know that another one is in service.
 std::string service_cell(const replies::Status& status, const replies::CentreStatus& row) {
   if (!is_in_service(row)) return "NO";
-  if (!is_in_service(status)) return "unknown";
+  if (!status.in_service) return "unknown";
   return row.via.empty() ? "yes" : "relayed";
 }
 

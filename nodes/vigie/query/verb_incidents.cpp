@@ -24,8 +24,8 @@ int incidents(const Globals& globals, const IncidentsOptions& options) {
   if (!*got->in_service) {
     const replies::Status& shared = source->freshest().status;
     lines.push_back("NO SERVICE at " + *got->served_by +
-                    (is_in_service(shared) ? ": the shared room's part is from " + shared.served_by
-                                           : ": this list may be outdated"));
+                    (shared.in_service ? ": the shared room's part is from " + shared.served_by
+                                       : ": this list may be outdated"));
   }
   if (lines.empty()) lines.emplace_back("no incident");
   for (const std::string& line : lines) print_line(line);

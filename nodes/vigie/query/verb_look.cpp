@@ -78,7 +78,7 @@ int status(const Globals& globals, const StatusOptions& options) {
   std::cout << (globals.json ? to_json(got->status).dump(2) + '\n'
                              : status_text(got->status, options.wide, &shared.status));
   if (!check) return Exit::ok;
-  if (!is_in_service(shared.status)) return unavailable;
+  if (!shared.status.in_service) return unavailable;
   const ProblemLines listed = problem_lines(got->status);
   const bool has_to_do = options.check_exams && !listed.to_do.empty();
   const int code = has_to_do || !listed.troubles.empty() ? try_again : Exit::ok;
@@ -126,11 +126,7 @@ Result<replies::ExamList> ask_for_exams(const Globals& globals, const std::strin
   const std::string known = known_filter(node->place, typed);
   auto found = ask<replies::ExamList>(globals, *node->client, QueryKind::exams,
                                       known.empty() ? typed : known);
-  if (!found && found.error().code == Errc::bad_value) {
-    if (known != "due" && known != "idle") return no_filter(typed);
-    return Error{Errc::bad_value,
-                 "this node's release lists no waits or idle exams; use late or tasks"};
-  }
+  if (!found && found.error().code == Errc::bad_value) return no_filter(typed);
   const bool is_said = typed.empty() || !known.empty() || !found || !found->exams.empty();
   if (is_said) return found;
   if (!may_be_number(typed)) return no_filter(typed);

@@ -27,14 +27,14 @@ std::pair<std::size_t, std::size_t> check_positions(const replies::CheckAdvice& 
 }  // namespace
 
 std::string checklist_text(const replies::ExamDetail& exam, Language language) {
-  if (!exam.checklist || exam.checklist->empty()) return {};
+  if (exam.checklist.empty()) return {};
   const auto word = [&](std::string_view name) {
     return presentation::label(Group::check, name, language);
   };
   std::vector<std::string> answers;
   const auto hazards = presentation::order_view(exam).hazards;
   bool warns = false;
-  for (const auto& one : *exam.checklist) {
+  for (const auto& one : exam.checklist) {
     const bool is_disputed =
         one.answer == "no" && std::ranges::any_of(hazards, [&](const auto& hazard) {
           return hazard.kind == one.item && hazard.status == replies::HazardStatus::present;

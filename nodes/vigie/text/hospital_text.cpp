@@ -124,7 +124,7 @@ std::string hospital_text(const Event& event, const replies::ExamDetail& exam) {
     case EventKind::critical_raised:
       return fmt::format("{0} (voir {1}, puis accuser {1})", text, exam.exam);
     case EventKind::child_read:
-      // From level 12 on, opening the exam itself shows the opinion and records that.
+      // With this instruction, opening the exam itself shows the opinion and records that.
       if (std::ranges::contains(exam.to_hospital, replies::CallSubject::second_opinion,
                                 &replies::InstructionRow::kind))
         return text + where_to_read(exam);

@@ -384,7 +384,7 @@ std::string why_not(const Answer& refusal) {
   if (is_of_reader) reason.about.front() = in_french(Group::filter, reason.about.front());
   std::string more = text_of(reason, Language::french);
   if (is_of_state && refusal.code == Errc::wrong_state) return "impossible, " + more;
-  // An older node's own words, or a newer one's.
+  // The node's own words, for a refusal without a reason or with one of a newer release.
   if (name_of(refusal.reason.why).empty()) more = refusal.text;
   const std::string code(errc_info(refusal.code).french);
   return more.empty() ? code : code + " (" + more + ')';

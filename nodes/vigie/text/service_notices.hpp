@@ -66,7 +66,6 @@ class ServiceNotices {
 };
 
 /// "lyon : HORS SERVICE, injoignable, téléphone 04 72 00 00 00"
-/// @param site A row of a status, after presentation::add_missing_service_keys().
 std::string centre_text(const replies::CentreStatus& site, const Place& place);
 
 }  // namespace vigie::cli

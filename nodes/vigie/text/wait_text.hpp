@@ -44,7 +44,7 @@ class DueWaits {
   std::map<Key, Alert> opened_;  ///< since the last take()
 };
 
-/// The sound of the room's reminders where no list of waits gives one, as with an older node.
+/// The sound of the room's reminders while the console has no list of waits to give one.
 /// @param alert What presentation::EventAlerts gives the event.
 Alert alert_without_waits(const Event& event, Alert alert, Role role);
 

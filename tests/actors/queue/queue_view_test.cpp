@@ -52,7 +52,7 @@ TEST(QueueView, ShowsTheOpenExams) {
   EXPECT_EQ(output.gap(0).view[0].exam, ExamId{5});
   EXPECT_EQ(output.gap(0).view[0].state, ExamState::reading);
   publisher.subscribe({{anna, 2}, {}, seeing(), {}}, output.messages);
-  EXPECT_TRUE(output.gap(1).view.empty()) << "a client of the first release";
+  EXPECT_TRUE(output.gap(1).view.empty()) << "it names no session";
 }
 
 }  // namespace

@@ -178,7 +178,7 @@ def test_every_later_answer_reaches_the_caller(language, clock, workstations, sc
 
 def is_closed(staff, exam):
     try:
-        return staff.exam(exam + "?reason=audit", DUTY_HEAD)["state"] == "CLOSED"
+        return staff.api(DUTY_HEAD).ask("exams/" + exam, reason="audit")["state"] == "CLOSED"
     except Refused:
         return False
 

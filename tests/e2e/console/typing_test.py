@@ -343,8 +343,6 @@ class Ending(EndToEnd):
     def setUp(self) -> None:
         self.nodes = self.federation("lyon", "bordeaux", "marseille")
         self.nodes.start()
-        wait_until("rules by which a centre keeps reports", lambda: (
-            self.nodes.status() or {"sites": [{"level": 0}]})["sites"][0]["level"] >= 3)
         self.exam = self.nodes.rows("submit", "-e", "ch-gap", "-o", "E1")[0]["exam"]
         self.nodes.catch_up()
         self.own = self.nodes.path("people", PERSON + ".toml")

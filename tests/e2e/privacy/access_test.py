@@ -123,9 +123,9 @@ class Access(EndToEnd):
         self.nodes.catch_up()
         return (signed, other, foreign), {person: list(stream.received) for person, stream in streams.items()}
 
-    def at_board(self, person, path, body=None):
+    def at_board(self, person, path, body=None, reason=""):
         try:
-            return self.boards[person].ask(path, body)
+            return self.boards[person].ask(path, body, reason=reason)
         except Refused as refused:
             return refused.body
 
@@ -162,8 +162,9 @@ class Access(EndToEnd):
         with self.assertRaises(Refused) as refused:
             self.boards[102].ask("exams/" + exam)
         self.assertEqual((refused.exception.status, refused.exception.code), (403, "reason_required"))
-        self.assertEqual(marked(self.at_board(102, f"exams/{exam}?reason=avis%20oral")), {PAU})
-        self.assertEqual(marked(self.at_board(102, f"exams/{exam}?reason={'x' * 201}")), NONE)
+        self.assertEqual(self.at_board(102, f"exams/{exam}?reason=avis")["code"], "reason_required")
+        self.assertEqual(marked(self.at_board(102, "exams/" + exam, reason="avis%20oral")), {PAU})
+        self.assertEqual(marked(self.at_board(102, "exams/" + exam, reason="x" * 201)), NONE)
         console = self.desk(self.nodes, "read", "--person", "105")
         console.hears("attached")
         console.type("voir " + exam)
@@ -189,7 +190,7 @@ class Access(EndToEnd):
     def check_downloads(self, signed):
         pdf = f"exams/{signed}/report.pdf"
         self.assertEqual(marked(self.at_board(102, "search", {"reason": ".", "size": 200})), NONE)
-        self.assertEqual(self.at_board(102, pdf + "?reason=%C2%A0")["code"], "reason_required")
+        self.assertEqual(self.at_board(102, pdf, reason="%C2%A0")["code"], "reason_required")
         self.assertEqual(self.at_board(102, "reason", {"reason": "..."})["code"], "bad_value")
         self.assertTrue(self.download(102, pdf, "r%C3%A9a").startswith(b"%PDF"))
         for records in (self.trail("--hospital", "ch-gap", "--with-reason"),

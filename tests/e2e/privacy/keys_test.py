@@ -23,7 +23,6 @@ class Keys(EndToEnd):
         cls.nodes = Nodes(*SITES)
         cls.addClassCleanup(cls.nodes.end)
         cls.nodes.start()
-        wait_until("the newest rules", lambda: cls.status()["sites"][0]["level"] >= 7)
 
     @classmethod
     def status(cls):

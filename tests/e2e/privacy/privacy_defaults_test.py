@@ -36,7 +36,8 @@ class PrivacyDefaults(EndToEnd):
         nodes = Nodes("lyon", "brest", more=("--learner", "brest", "--second-factor"))
         self.addCleanup(nodes.end)
         nodes.start("lyon")
-        self.assertEqual(nodes.ask("level")["level"], 11)  # the sample protocols list their codes
+        levels = nodes.ask("level")
+        self.assertEqual(levels["level"], levels["newest"])
         self.assertEqual(nodes.ask("directory", "show")["version"], 1)
         exam = self.submit(nodes)
         self.assertTrue(self.sees_patient(nodes, exam, nodes.person(HOSPITAL)))

@@ -124,11 +124,5 @@ TEST_F(ExpiryListTest, AnExtensionNeverShortensAndItsUndoingIsFound) {
   EXPECT_TRUE(earlier_ends(d, *next).empty());
 }
 
-TEST_F(ExpiryListTest, TheKeysOfAnOlderNodeStillAlert) {
-  replies::Status status;
-  status.keys_ending = {{KeyId{7}, "reader", day(3).value}};
-  EXPECT_EQ(expiry_problems(status, day(0), Language::english).at(0).kind, "key_ends");
-}
-
 }  // namespace
 }  // namespace vigie::presentation

@@ -73,7 +73,9 @@ TEST_F(ProblemListTest, ACentreThatSeveralRefuseIsListedOnce) {
   EXPECT_EQ(listed(), "peer_refused metz federation;");
 }
 
-TEST_F(ProblemListTest, TheReadersOfALostCentreDoNotCount) {
+TEST_F(ProblemListTest, WithoutIncidentsTheAgesDecideAndTheReadersOfALostCentreDoNotCount) {
+  facts.incidents.reset();
+  facts.may_list_incidents = false;
   for (auto& row : facts.status.sites)
     row.oldest_wait_ms = {{Urgency::p0, 6_min}, {Urgency::p1, 14_min}, {Urgency::p2, 3_h}};
   facts.status.sites[1].readers = 2;

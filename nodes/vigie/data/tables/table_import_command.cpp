@@ -90,7 +90,6 @@ Result<ImportTarget> live_target(const Globals& globals, tables::Subject subject
   const auto role = importing_role(*live, subject);
   if (!role) return role.error();
   ImportTarget target{live->directory, {}, {}};
-  target.options.level = live->client->welcome().level;
   target.options.role = *role;
   target.options.own_centre = live->directory.person(live->place.client.person)->site;
   target.apply = [&globals, live, role = *role, takes_console](

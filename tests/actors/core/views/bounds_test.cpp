@@ -133,9 +133,9 @@ TEST(IdleExams, AnUpgradeAndALostCentreOpenNoTaskAndNoPageForThem) {
   night.protocolled("A", Urgency::p0);
   night.protocolled("B", Urgency::p1);
   night.wait(24_h * 8);
-  EXPECT_EQ(night.problems(), "exams_idle ;");
   const std::size_t tasks = night.count(EventKind::task_opened);
   night.node(lyon, SetLevel{Level{12}});
+  EXPECT_EQ(night.problems(), "exams_idle ;");
   night.node(lyon, SiteContact{marseille, {}, false});
   night.wait(24_h);
   EXPECT_EQ(night.count(EventKind::task_opened), tasks);

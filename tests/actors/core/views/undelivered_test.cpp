@@ -108,7 +108,7 @@ TEST_F(UndeliveredReports, EachRowHasItsKindAndOnlyForCliniciansItsPatient) {
   std::string rows;
   for (const replies::DeliveryRow& row : shown.deliveries)
     rows +=
-        std::string(name_of(*row.kind)) + std::to_string(row.version.value) + row.patient_id + ' ';
+        std::string(name_of(row.kind)) + std::to_string(row.version.value) + row.patient_id + ' ';
   EXPECT_EQ(rows, "report1NEW ending0 preliminary0 protocol0 not_cancelled0 chart_withdrawal0OLD ");
   replies::withhold(shown, replies::WithheldKeys::emptied);
   EXPECT_EQ(to_json(shown).dump().find("OLD"), std::string::npos);

@@ -38,18 +38,13 @@ board::ExamAnnotator annotator_for(const Room& room, User user) {
 }
 
 /// As GET exams/NUMBER gives it. An exam of another hospital is shown too, to check its actions.
-replies::ExamDetail details_for(const Room& room, const Exam& exam, User user,
-                                bool is_older_node = false) {
+replies::ExamDetail details_for(const Room& room, const Exam& exam, User user) {
   const Viewer viewer = viewer_for(room, user);
   const Disclosure disclosure =
       std::max(disclosure_of(viewer, exam, room.state(), "reason"), Disclosure::tracking);
   replies::ExamDetail sent =
       views::exam_detail({room.state(), room.directory(), room.now()}, exam, viewer, disclosure);
   if (!room.state().exams().find(exam.id)) sent.archived = true;
-  if (is_older_node) {
-    sent.checked.reset();
-    sent.facts.reset();
-  }
   auto details = replies::read<replies::ExamDetail>(to_json(sent));
   annotator_for(room, user).annotate(details);
   return details;
@@ -92,14 +87,12 @@ TEST(Actions, NoRoleHasAnActionWhoseCommandItMayNotSend) {
   }
 }
 
-/// In `actions` and in `allows`, from this release's node and from an older one.
+/// In `actions` and in `allows`.
 void expect_offered(const Night& night, ExamId exam, User user, ActionName name, bool is_expected) {
-  for (const bool is_older_node : {false, true}) {
-    const auto shown = details_for(night.room, night.exam(exam), user, is_older_node);
-    EXPECT_EQ(find_action(shown, name) != nullptr, is_expected) << name_of(shown.state);
-    EXPECT_EQ(std::ranges::count(*shown.allows, name_of(name)) > 0, is_expected)
-        << name_of(shown.state);
-  }
+  const auto shown = details_for(night.room, night.exam(exam), user);
+  EXPECT_EQ(find_action(shown, name) != nullptr, is_expected) << name_of(shown.state);
+  EXPECT_EQ(std::ranges::count(*shown.allows, name_of(name)) > 0, is_expected)
+      << name_of(shown.state);
 }
 
 TEST(Actions, AChangeOfAHeldExamIsTheTechnologistsUntilItsImagesAreComplete) {
@@ -116,25 +109,8 @@ TEST(Actions, AChangeOfAHeldExamIsTheTechnologistsUntilItsImagesAreComplete) {
   }
 }
 
-TEST(Actions, BelowLevel11ADoseIsOfferedOnlyWhereItCompletesNothing) {
-  Night night(three_centres(), Level{10});
-  const auto takes_dose = [&](ExamId exam) {
-    const User user{p_technologist, Role::technologist};
-    const auto shown = details_for(night.room, night.exam(exam), user);
-    const Action* action = find_action(shown, ActionName::record_dose);
-    return action && action->command == "acquisition_complete";
-  };
-  const ExamId exam = night.being_read("1", night.read(p_anne));
-  EXPECT_TRUE(takes_dose(exam));
-  const WantImages more{exam, night.exam(exam).epoch, "late phase"};
-  ASSERT_EQ(night.read(p_anne).say(more).code, Errc::ok);
-  EXPECT_FALSE(takes_dose(exam));
-  ASSERT_EQ(night.regulator().say(Hold{exam, "unstable"}).code, Errc::ok);
-  EXPECT_FALSE(takes_dose(exam));
-}
-
 TEST(Actions, EachRoleIsOfferedItsNextStepsAndNoUnsafeOneAtEveryLevel) {
-  for (const Level level : {Level{9}, Level{10}, level_max}) {
+  for (const Level level : {level_min, level_max}) {
     Night night(three_centres(), level);
     Actor& anne = night.read(p_anne);
     const ExamId exam = night.submit("1");
@@ -144,26 +120,24 @@ TEST(Actions, EachRoleIsOfferedItsNextStepsAndNoUnsafeOneAtEveryLevel) {
       for (const Action& action : *shown.actions) (all += name_of(action.name)) += ' ';
       return all;
     };
-    const std::string defer = level >= Level{12} ? "defer_wait " : "";
     EXPECT_EQ(names(night.technologist()), "set_urgency post_message images_progress ");
     night.regulator().claim(exam);
     EXPECT_EQ(names(night.regulator()),
-              "cancel hold set_urgency post_message link_study join_exams tell_result " + defer +
-                  "claim release_claim ask_info accept refuse ");
+              "cancel hold set_urgency post_message link_study join_exams tell_result defer_wait "
+              "claim release_claim ask_info accept refuse ");
     night.regulator().accept(exam);
     anne.free();
     night.complete(exam);
     EXPECT_EQ(names(night.requester()), "ask_cancel set_urgency post_message ");
     EXPECT_EQ(names(night.head()),
               "ask_cancel hold set_urgency post_message link_study take_over direct pin "
-              "tell_result " +
-                  defer + "ask_read ");
-    EXPECT_EQ(names(anne),
-              "post_message tell_result " + defer + "accept_offer decline_offer sign ");
+              "tell_result defer_wait ask_read ");
+    EXPECT_EQ(names(anne), "post_message tell_result defer_wait accept_offer decline_offer sign ");
     EXPECT_EQ(names(night.read(p_bruno)), "");
     anne.accept_offer(exam);
-    EXPECT_EQ(names(anne), "post_message tell_result " + defer +
-                               "ask_read want_images release suspend preliminary sign ");
+    EXPECT_EQ(names(anne),
+              "post_message tell_result defer_wait ask_read want_images release suspend "
+              "preliminary sign ");
     anne.sign(exam, 1);
     anne.say(ReviseReport{exam, {2}, ReportKind::withdrawal, "wrong patient"});
     const auto shown = details_for(night.room, night.exam(exam), {p_anne, Role::reader});
@@ -217,7 +191,7 @@ TEST(Actions, AListWithoutARoleAllowsAnAnswerAfterTheProtocol) {
   night.accepted(exam);
   const replies::ExamRow asked = first_row_for(night.room, assistant);
   EXPECT_EQ(std::ranges::count(*asked.allows, "provide_info"), 1);
-  EXPECT_FALSE(to_json(asked).contains("facts"));
+  EXPECT_FALSE(to_json(asked).contains("question_open"));
   ASSERT_EQ(night.requester().say(ProvideInfo{{exam, {}}, "80"}).code, Errc::ok);
   const replies::ExamRow answered = first_row_for(night.room, assistant);
   EXPECT_EQ(std::ranges::count(*answered.allows, "provide_info"), 0);
@@ -288,11 +262,8 @@ TEST(Actions, AReaderWhoHasLostAnExamCanStillRecordACall) {
   const ExamId exam = night.being_read("1", night.read(p_anne));
   night.read(p_anne).away();
   ASSERT_EQ(night.head().say(TakeOver{exam, "unreachable"}).code, Errc::ok);
-  for (const bool is_older_node : {false, true}) {
-    const auto shown =
-        details_for(night.room, night.exam(exam), {p_anne, Role::reader}, is_older_node);
-    EXPECT_TRUE(find_action(shown, ActionName::tell_result));
-  }
+  const auto shown = details_for(night.room, night.exam(exam), {p_anne, Role::reader});
+  EXPECT_TRUE(find_action(shown, ActionName::tell_result));
 }
 
 TEST(Actions, TheDutyHeadAdoptsNoLateReportOfASupervisedReader) {

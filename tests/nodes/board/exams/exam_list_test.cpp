@@ -14,7 +14,7 @@ Json list_row(const char* exam, const char* urgency, const char* state, const Js
           {"tasks", Json::array()}, {"deadline_at", deadline}, {"wait_ms", 0}};
 }
 
-/// As the oldest release sends it, without counts.
+/// As the SDK joins it from two rooms, without counts.
 replies::ExamList node_reply() {
   Json rows = {list_row("a", "p0", "DELIVERED", "2026-01-01T01:00:00Z"),
                list_row("b", "p2", "READY", "2026-01-01T02:00:00Z"),
@@ -25,7 +25,8 @@ replies::ExamList node_reply() {
   rows[5]["tasks"].push_back({{"task", "new_report"}});
   rows[1]["wait_ms"] = 900;
   rows[3]["wait_ms"] = 10'000;
-  return replies::read<replies::ExamList>({{"as_of", 1}, {"complete", true}, {"exams", rows}});
+  return replies::read<replies::ExamList>(
+      {{"as_of", 1}, {"complete", true}, {"matching", 6}, {"exams", rows}});
 }
 
 std::string listed(const ListOptions& options) {

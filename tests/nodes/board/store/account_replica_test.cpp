@@ -78,14 +78,14 @@ struct ReplicatedAccounts : ::testing::Test {
   OneBoard lyon{Accounts::open(folder).value()}, bordeaux{Accounts::open(folder).value()};
 };
 
-TEST_F(ReplicatedAccounts, OtherBoardsAreTrustedOnlyIfTheRoomStoresMarks) {
+TEST_F(ReplicatedAccounts, OnlyTheBoardsOfTheLastReplyAreTrusted) {
   OneBoard board{Accounts::open(folder / "marks").value()};
   Json reply = view(board.replica.query());
-  reply["board_keys"] = Json::array({std::string(64, '1')});
-  for (const bool stores_marks : {false, true, false}) {
-    reply["stores_marks"] = stores_marks;
+  EXPECT_TRUE(reply["stores_marks"] == true && reply["stores_phrases"] == true) << "for 0.4.0";
+  for (const std::size_t count : {1u, 0u}) {
+    reply["board_keys"] = std::vector<std::string>(count, std::string(64, '1'));
     ASSERT_TRUE(board.replica.take_reply(reply.dump(), now));
-    EXPECT_EQ(board.replica.board_keys().empty(), !stores_marks);
+    EXPECT_EQ(board.replica.board_keys().size(), count);
   }
 }
 

@@ -70,7 +70,6 @@ TEST(StatusProblems, ALeaderIsNotEnoughForService) {
   Status wiped = healthy();
   wiped.in_service = false;
   wiped.sites[0].service_problem = ServiceProblem::not_founded;
-  EXPECT_FALSE(is_in_service(wiped));
   EXPECT_EQ(troubles(wiped).front().page, "ops/docs/runbook-alerts.md#vigienoleader");
   EXPECT_EQ(status_text(wiped, false).find(" yes "), std::string::npos);
 }
@@ -102,33 +101,11 @@ TEST(StatusProblems, AnotherCentreThatIsReturningFailsTheCheck) {
   EXPECT_TRUE(listed(troubles(status)).starts_with("nice: back in the shared room"));
 }
 
-TEST(StatusProblems, AnOlderCentresLocalRoomIsEmptyAndNoProblem) {
-  Status status = healthy();
-  status.sites[1].local_room = replies::parse<replies::LocalRoom>("{}");
-  EXPECT_EQ(to_json(status)["sites"][1]["local_room"], Json::object());
-  EXPECT_TRUE(troubles(status).empty());
-}
-
 TEST(StatusProblems, ARelayedCentreIsOnlyAWarning) {
   Status status = healthy();
   status.sites[1].via = "pau";
   EXPECT_TRUE(troubles(status).empty());
   EXPECT_NE(listed(warnings(status)).find("nice: relayed through pau"), std::string::npos);
-}
-
-TEST(StatusProblems, TheReplyOfAnOlderReleaseIsJudgedByLeaderAndModes) {
-  Json json = to_json(healthy());
-  json.erase("in_service");
-  for (Json& row : json["sites"]) {
-    for (const char* key : {"in_service", "service_problem", "via"}) row.erase(key);
-  }
-  auto old = replies::read<Status>(json);
-  EXPECT_TRUE(troubles(old).empty());
-  EXPECT_NE(listed(warnings(old)).find("older release"), std::string::npos);
-  old.sites[1].mode = replies::CentreMode::unreachable;
-  EXPECT_FALSE(troubles(old).empty());
-  old.has_leader = false;
-  EXPECT_FALSE(is_in_service(old));
 }
 
 TEST(StatusProblems, TheSameClockIsBlamedWhicheverCentreAnswers) {

@@ -179,7 +179,7 @@ TEST(HospitalText, AnswersStandAmongTheNotesByWhenTheyCame) {
   EXPECT_EQ(notes[1].by, "urgences");
   exam.notes.clear();
   exam.answers.clear();
-  EXPECT_TRUE(notes_of(exam).empty()) << "an older node's";
+  EXPECT_TRUE(notes_of(exam).empty());
 }
 
 TEST(HospitalText, VersionsBeforeAWithdrawalAreWithdrawn) {

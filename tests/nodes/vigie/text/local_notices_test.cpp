@@ -96,7 +96,7 @@ TEST(LocalNotices, ACentreThatIsNotAloneYetSaysWhy) {
   EXPECT_TRUE(mentions(local_room_text("nice", reply, "03:10"), "cut off since 03:10"));
   EXPECT_TRUE(mentions(local_room_text("nice", reply, "03:10"), "ask its site lead"));
   reply.unavailable = "level_too_low";
-  EXPECT_TRUE(mentions(local_room_text("nice", reply, "03:10"), "below level 9"));
+  EXPECT_TRUE(mentions(local_room_text("nice", reply, "03:10"), "below level 12"));
 }
 
 TEST(LocalNotices, TasksAreListedWithTheirOwnerAndDueTime) {

@@ -26,7 +26,7 @@ TEST(Sayings, ARefusalIsItsCodeAndItsReason) {
   EXPECT_EQ(why_not(refusal(Errc::no_leader)), "pas de majorité en ce moment : recommencez");
 }
 
-TEST(Sayings, AnOlderNodesOwnWordsAreKept) {
+TEST(Sayings, ANodesOwnWordsAreKeptWhereItGivesNoReason) {
   Answer answer = refusal(Errc::wrong_state);
   answer.text = "it was never read";
   EXPECT_EQ(why_not(answer), "pas dans cet état (it was never read)");
