@@ -294,7 +294,7 @@ groups:
           summary: "The duty head has been unreachable for {{ humanizeDuration $value }}, and no deputy has taken over."
           runbook: ops/docs/runbook-alerts.md#vigiedutylost
       # Two gateways may watch one PACS. A page needs all of them to fail; one that fails alone is a ticket.
-      # The nodes list no gateway below level 11, nor one of the previous release, so the gateways' own metrics count too.
+      # The nodes do not list a gateway that has never reached them, so the gateways' own metrics count too.
       - record: vigie:pacs_watched
         expr: count by (pacs) (vigie_pacs_worklist_age_seconds < 30)
       - alert: VigiePacsNotWatched
@@ -777,11 +777,7 @@ groups:
             at {{ $labels.site }} expires within two weeks.
           runbook: ops/docs/runbook-alerts.md#vigiecertificateends
       - alert: VigieKeyEnds
-        # Nodes up to 0.3.0 give no reason: the role is then that of the first key to end.
-        expr: >-
-          max by (role) (label_join(vigie:problem{kind="key_ends",reason!=""}, "role", "", "reason"))
-          or on () (min by (role) (vigie_key_expiry_timestamp_seconds > 0) == scalar(min(vigie_key_expiry_timestamp_seconds > 0))
-          and on () vigie:problem{kind="key_ends"})
+        expr: max by (role) (label_join(vigie:problem{kind="key_ends"}, "role", "", "reason"))
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
@@ -821,8 +817,8 @@ groups:
 
   - name: vigie-guard
     rules:
-      # The next two are silent while nothing in their queue is due, as after a deferral. Nodes of release 0.3.0 do not
-      # export this, and the age alone then decides.
+      # The next two are silent while nothing in their queue is due, as after a deferral. While no centre is in
+      # service this record is absent, and the age alone decides.
       - record: vigie:waits_due:max
         expr: max by (wait, urgency, stage) (vigie_waits_due{room="shared"} and on (site) vigie:node_current)
       - alert: VigieExamWaits

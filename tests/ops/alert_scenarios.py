@@ -40,7 +40,8 @@ TICKET_KINDS: dict[str, tuple[str, int, dict[str, str]]] = {
     'retention_suspended': ('RetentionSuspended', 60, {}), 'calendars_end': ('CalendarsEnd', 60, {}),
     **{f'{disk}_disk_filling': ('DiskFilling', 10, NICE) for disk in ('backup', 'audit', 'board')},
     'disk_filling': ('DiskFilling', 10, NICE), 'disk_slow': ('DiskSlow', 10, NICE),
-    'link_fails': ('LinkFails', 2, DAX | {'reason': 'tls_failed'}), 'key_ends': ('KeyEnds', 0, {}),
+    'link_fails': ('LinkFails', 2, DAX | {'reason': 'tls_failed'}),
+    'key_ends': ('KeyEnds', 0, {'reason': 'reader'}),
     'right_ends': ('RightEnds', 0, {}), 'agreement_ends': ('RightEnds', 0, {}),
     'roster_ends': ('RosterEnds', 0, {}),
     'board_certificate_ending': ('CertificateEnds', 0, NICE), 'gateway_down': ('PacsGatewayFails', 15, NICE),
@@ -120,7 +121,6 @@ def each_kind() -> Iterator[Scenario]:
     tickets = Scenario('tickets', 62)
     tickets.export('nice', 'vigie_peer_relayed', [1] * 63, peer='pau', via='lyon')
     for name, end in (('first', 5), ('later', 9), ('none', 0)):
-        tickets.export('nice', 'vigie_key_expiry_timestamp_seconds', [end] * 63, role=name)
         tickets.export('nice', 'vigie_certificate_expiry_timestamp_seconds', [end] * 63, feed='ris',
                        certificate=name)
     tickets.add('vigie_problem', ['_'] * 5 + [0, 'stale'], kind='certificate_ending', site='nice',
@@ -129,9 +129,8 @@ def each_kind() -> Iterator[Scenario]:
     for kind, (alert, grace, _) in TICKET_KINDS.items():
         tickets.lists(kind, range(1, 62)).lists(kind, range(1, 62), 'lyon')
         tickets.fires(grace, alert, 0).fires(grace + 1, alert).fires(62, alert, 0)
-    yield tickets.has_paged(0).counts(5, 'ALERTS{role="first"}', 1)
+    yield tickets.has_paged(0)
     keys = Scenario('a key alerts under the roles that the node names', 2)
-    keys.export('nice', 'vigie_key_expiry_timestamp_seconds', [5] * 3, role='requester')
     for role in ('gateway', 'reader'):
         keys.lists('key_ends', range(3), reason=role, role='engineer')
         keys.counts(2, f'ALERTS{{role="{role}"}}', 1)
@@ -153,9 +152,6 @@ def witnesses() -> Iterator[Scenario]:
         one.add('up', [1, 1] + [up] * 3, job='vigie-pacs', instance='gateway')
         one.add('vigie_pacs_worklist_age_seconds', [1, 1, 'stale'], pacs='a', instance='gateway')
         yield one.has_paged(pages)
-    old = Scenario('a node of the previous release shows no repair', 9, dict.fromkeys(SITES, range(2, 99)))
-    old.add('vigie_in_service', [1] * 10, site='old')
-    yield old.lists('exam_waits', always).fires(9, 'StaffNeeded').fires(9, 'NoLeader', 0)
     yield (Scenario('a board that is still dead after its node returns', 6, {'nice': range(2, 4)})
            .lists('board_down', always).counts(6, f'count_over_time({PAGES}[1d]) == 6', 1))
 
@@ -181,7 +177,7 @@ def waits() -> Iterator[Scenario]:
     for alert, age, wait in (('ExamWaits', 'wait', 'reader'), ('RequestWaits', 'request', 'regulator')):
         one = Scenario(f'a deferral silences the ticket {alert}', 3)
         one.export('lyon', f'vigie_exam_oldest_{age}_seconds', [3000] * 4, urgency='p2')
-        for room, counts in (('shared', ['_', 1, 0, 1]), ('local', ['_', 1, 1, 1])):  # first an older node
+        for room, counts in (('shared', ['_', 1, 0, 1]), ('local', ['_', 1, 1, 1])):  # first no metric
             one.export('lyon', 'vigie_waits_due', counts, room=room, wait=wait, urgency='p2')
         yield one.fires(0, alert).fires(1, alert).fires(2, alert, 0).fires(3, alert)
     for alert, kind in (('ExamsIdle', 'exams_idle'), ('TableFilling', 'table_filling')):
