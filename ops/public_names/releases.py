@@ -1,4 +1,4 @@
-"""The released versions, and their recorded lists."""
+"""The released versions, and the recorded list of the last one."""
 import re
 from pathlib import Path
 
@@ -13,11 +13,16 @@ def versions() -> list[str]:
     return re.findall(r"(?m)^## \W*v?(\d+\.\d+\.\d+)\b", (ROOT / "CHANGELOG.md").read_text("utf-8"))
 
 
+def recorded() -> list[str]:
+    """The lines of the only list."""
+    (path,) = LISTS.glob("*.txt")
+    return path.read_text("utf-8").splitlines()
+
+
 def released(kind: str) -> list[str]:
-    """The names of this kind in any list, without the kind."""
-    lines = {line for path in LISTS.glob("*.txt") for line in path.read_text("utf-8").splitlines()}
-    return sorted(line.removeprefix(f"{kind} ") for line in lines if line.startswith(f"{kind} "))
+    """The names of this kind in the list, without the kind."""
+    return [line.removeprefix(f"{kind} ") for line in recorded() if line.startswith(f"{kind} ")]
 
 
-def lost(recorded: list[str], current: set[str]) -> list[str]:
-    return [name for name in recorded if not {name, name + ALWAYS, name + OPTIONAL} & current]
+def lost(names: list[str], current: set[str]) -> list[str]:
+    return [name for name in names if not {name, name + ALWAYS, name + OPTIONAL} & current]

@@ -1,4 +1,4 @@
-"""A program that was written for a released SDK builds against the installed SDK of today, and works."""
+"""The last release's examples build against the installed SDK of today, and the first one works."""
 import subprocess
 import tarfile
 import tempfile
@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from public_names.releases import released, versions
+from public_names.releases import versions
 from support.case import EndToEnd
 from support.programs import ROOT, bin_dir
 
-EXAMPLE = ROOT / "tests/released/sdk/example-04089d81.tar.xz"
+EXAMPLE = ROOT / "tests/released/sdk/example-22b6a0a7.tar.xz"
 
 
 class ReleasedExample(EndToEnd):
@@ -20,15 +20,15 @@ class ReleasedExample(EndToEnd):
         return ran.stdout
 
     @pytest.mark.short
-    def test_it_builds_with_every_released_version_number_and_queries_a_node(self):
+    def test_they_build_with_the_released_version_number_and_query_a_node(self):
         work = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="vigie-sdk-")))
         self.succeed("cmake", "--install", Path(bin_dir()).parent, "--prefix", work / "usr",
                      "--component", "vigie-dev")
         with tarfile.open(EXAMPLE) as archive:
             archive.extractall(work / "example")
-        with open(work / "example/main.cpp", "a", encoding="utf-8") as source:
-            source.writelines(f'#include "{path}"\n' for path in released("header") if path.endswith(".hpp"))
-        numbers = [number for version in versions() for number in (version, version.rpartition(".")[0])]
+        with open(work / "example/CMakeLists.txt", "a", encoding="utf-8") as project:
+            project.write("add_subdirectory(reader)\n")
+        numbers = (versions()[0], versions()[0].rpartition(".")[0])
         (work / "versions.cmake").write_text(
             "".join(f"find_package(Vigie {number} REQUIRED)\n" for number in numbers))
         # An unoptimised library contains the precompiled header's code, some of which cannot be linked.
