@@ -2,7 +2,8 @@
 import random
 import re
 from collections import deque
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from functools import partial
 
 from federation import Trouble
 from federation.board import Refused
@@ -12,6 +13,7 @@ from hospitals.surroundings import LETTER, Surroundings
 
 from .guard import Fault, Guard, Json, eventually, red_items
 
+Step = Callable[[], object]
 OPEN_EXAMS = 8
 PHONED_SHARE = 0.05
 #: Per 100 exams. Fewer exams than FULL_DAY say too little about it.
@@ -59,38 +61,32 @@ class OrdinaryExam:
         """It belongs to a later visit of the same patient."""
         return self.story.patient == other.story.patient and self.story.visit != other.story.visit
 
-    def steps(self) -> Iterator[None]:
-        """Yields where other exams may go on."""
+    def steps(self) -> list[Step]:
+        """Other exams may go on between two of them."""
         rng = random.Random(self.story.study)
-        try:
-            if rng.random() < PHONED_SHARE:
-                has_hazard = bool(self.story.patient.hazards or self.laboratory_hazards())
-                yield from self.phoned(is_order_late=rng.random() < 0.5,
-                                       has_number=rng.random() < 0.5 or has_hazard)
-            else:
-                yield from self.written()
-        except (Refused, Trouble) as error:
-            self.fault_if(error, STUCK)
+        from_the_scan = [partial(self.send, "started"), self.read_on_time, partial(self.send, "signed")]
+        if rng.random() >= PHONED_SHARE:
+            return [partial(self.send, "admitted"), self.order, self.give_protocol, *from_the_scan]
+        is_order_late = rng.random() < 0.5
+        has_number = rng.random() < 0.5 or bool(self.story.patient.hazards or self.laboratory_hazards())
+        call = partial(self.call, has_number)
+        if is_order_late:
+            return [call, partial(self.read_before_the_order, has_number),
+                    partial(self.order_after_the_call, "done")]
+        return [call, partial(self.order_after_the_call, "protocolled"), *from_the_scan]
 
-    def written(self) -> Iterator[None]:
-        self.send("admitted")
-        yield
+    def order(self) -> None:
         self.exam = self.send("ordered")
-        yield
-        self.regulate()
-        yield from self.after_the_protocol()
 
-    def after_the_protocol(self) -> Iterator[None]:
+    def give_protocol(self) -> None:
+        self.regulate()
         self.send("protocolled")
-        yield
-        self.send("started")
-        yield
+
+    def read_on_time(self) -> None:
         self.send("done")
         self.read("reading")
-        yield
-        self.send("signed")
 
-    def phoned(self, is_order_late: bool, has_number: bool) -> Iterator[None]:
+    def call(self, has_number: bool) -> None:
         story, patient = self.story, self.story.patient
         self.messages = traffic.course(story)
         self.send("admitted")
@@ -105,19 +101,17 @@ class OrdinaryExam:
         self.regulate()
         if has_number:
             self.unlinked[story] = True
-        yield
-        if is_order_late:
-            self.needed_tasks |= TASKS_OF_A_LATE_ORDER
-            self.complete_images()
-            self.read()
-            self.unlinked[story] = has_number
-            yield
+
+    def read_before_the_order(self, has_number: bool) -> None:
+        self.needed_tasks |= TASKS_OF_A_LATE_ORDER
+        self.complete_images()
+        self.read()
+        self.unlinked[self.story] = has_number
+
+    def order_after_the_call(self, next_stage: str) -> None:
         self.link(self.send("ordered"))
-        self.unlinked.pop(story, None)
-        if is_order_late:
-            self.send("done")
-        else:
-            yield from self.after_the_protocol()
+        self.unlinked.pop(self.story, None)
+        self.send(next_stage)
 
     def send(self, stage: str) -> str:
         """@return The exam of the order, if it is among the messages."""
@@ -228,23 +222,35 @@ def check_budget(exams: list[OrdinaryExam], seed: int) -> None:
         stopped[0].fault_if(f"and {len(stopped) - 1} others", "too many stops")
 
 
-def play(guard: Guard, stories: list[Story], seed: int) -> list[Fault]:
+def interleaved(exams: list[OrdinaryExam], seed: int) -> Iterator[tuple[OrdinaryExam, Step]]:
     rng = random.Random(seed)
-    unlinked: dict[Story, bool] = {}
-    exams = [OrdinaryExam(guard, story, unlinked) for story in stories]
-    for exam in exams:
-        exam.of_patient = [one.around for one in exams
-                           if one.story.patient.number == exam.story.patient.number]
     waiting = deque(exams)
-    running: dict[OrdinaryExam, Iterator[None]] = {}
+    running: dict[OrdinaryExam, list[Step]] = {}
     while waiting or running:
         while waiting and len(running) < OPEN_EXAMS and not any(map(waiting[0].follows, running)):
             exam = waiting.popleft()
             running[exam] = exam.steps()
         exam = rng.choice(list(running))
-        if next(running[exam], "over"):
+        yield exam, running[exam].pop(0)
+        if not running[exam]:
             del running[exam]
-        if any(fault.kind == STUCK for fault in exam.faults):  # it may occupy the only reader
+
+
+def play(guard: Guard, day: list[Story], stories: list[Story], seed: int) -> list[Fault]:
+    """@param stories Those of `day` that are played. Their steps keep the order that the whole day has."""
+    unlinked: dict[Story, bool] = {}
+    of_the_day = [OrdinaryExam(guard, story, unlinked) for story in day]
+    played = {story.order for story in stories}
+    exams = [exam for exam in of_the_day if exam.story.order in played]
+    for exam in exams:
+        exam.of_patient = [one.around for one in exams
+                           if one.story.patient.number == exam.story.patient.number]
+    for exam, step in interleaved(of_the_day, seed):
+        try:
+            if exam.story.order in played:
+                step()
+        except (Refused, Trouble) as error:  # the exam may occupy the only reader
+            exam.fault_if(error, STUCK)
             return [fault for exam in exams for fault in exam.faults]
     guard.synchronise()
     eventually(lambda: not any(guard.records.missing(story) for story in stories)

@@ -47,9 +47,9 @@ class Run:
     def send(self, guard: Guard) -> tuple[int, list[Fault]]:
         """@return The number of exams, and their faults."""
         if self.part == "ordinary":
-            stories = [story for story in Stories(self.seed).day(self.day, self.count)
-                       if self.patient in (None, story.patient.number)]
-            return len(stories), ordinary_day.play(guard, stories, self.seed)
+            day = Stories(self.seed).day(self.day, self.count)
+            stories = [story for story in day if self.patient in (None, story.patient.number)]
+            return len(stories), ordinary_day.play(guard, day, stories, self.seed)
         evening = datetime.fromisoformat(f"{self.day}T21:00")
         exams = [exam for exam in planted_dangers.generate(guard, self.seed, evening, self.count)
                  if self.patient in (None, exam.story.patient.number)]
