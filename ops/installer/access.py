@@ -7,9 +7,9 @@ import time
 from collections.abc import Sequence
 from pathlib import Path
 
-from .channel import PORT, Channel, Tokens, release
+from .channel import PORT, Channel, Tokens
 from .services import APT_INSTALL, APT_UPDATE, NO_START
-from .system import Failure, read, run, echo
+from .system import Failure, read, run, echo, version
 
 SSH = "ssh -oConnectTimeout=10 -oServerAliveInterval=15 root@{host}"
 #: Runs the workstation's copy of this package, because the machine may have an older release.
@@ -85,7 +85,7 @@ def joins(addresses: dict[str, str], seconds: int) -> dict[str, Channel]:
         time.sleep(0.5)
         for name in waiting:
             if channel := tokens.connect(name, addresses[name]):
-                channel.send(version=release())
+                channel.send(version=version())
                 joined[name] = channel
                 echo(f"{name} has joined.")
     if waiting:

@@ -19,7 +19,7 @@ import time
 from pathlib import Path
 from typing import IO, Any
 
-from .system import Failure, Table, run, echo, version
+from .system import Failure, Table, run, echo
 
 PORT = 7405
 HANDSHAKE_SECONDS = 10
@@ -32,11 +32,6 @@ NEW_CERTIFICATE = ("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_p
 
 def fingerprint(certificate: bytes) -> str:
     return hashlib.sha256(certificate).hexdigest()[:32]
-
-
-def release() -> str:
-    """Both sides must have the same. The `vigie join` of 0.2.0 ignores what follows a plus sign."""
-    return version().replace("+", ", commit ")
 
 
 class Channel:

@@ -40,6 +40,9 @@ class Federation:
             write(self.client_file, toml(client))
         return False
 
+    def level(self) -> int:
+        return int(json.loads(self.run("--json", "level"))["level"])
+
     def directory(self) -> Table:
         return tomllib.loads(self.run("directory", "show"))
 

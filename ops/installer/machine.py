@@ -213,7 +213,6 @@ class Machine:
         # A node that later loses its disk must get the directory from its peers, and not found a federation.
         if "directory" not in read_toml(SITE):
             FOUNDING.unlink(missing_ok=True)
-        shutil.rmtree(ETC / "started", ignore_errors=True)  # left by 0.2.0
         self.update({str(CLIENT): wanted["client"]})
         write(Path("/etc/profile.d/vigie.sh"), PROFILE)
         self.start_board(wanted)
@@ -344,7 +343,7 @@ def join(address: str, token: str) -> None:
         raise Failure("`vigie join` needs the Debian package vigie, and systemd", os.EX_UNAVAILABLE)
     with channel.listen(address) as listener:
         workstation = channel.accept(listener, token)
-    if (theirs := workstation.receive()["version"]) != channel.release():
+    if (theirs := workstation.receive()["version"]) != version():
         raise Failure(f"this machine has {version()}, but the workstation has {theirs}")
     echo("Connected. Leave this running: the workstation shows the progress and the result.")
     serve(workstation)

@@ -1,4 +1,5 @@
 """Compares an inventory with what runs, and orders the steps between them. It does no I/O."""
+import re
 import time
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -19,6 +20,12 @@ ACTIONS = {
     "retire": "stop its former machine, which keeps its data", "monitor": "update its monitoring",
     "configure": "update its settings, and start or restart what needs it"}
 
+#: A rolling upgrade starts from this release, at this feature level.
+RELEASE_MIN, LEVEL_MIN = (0, 4, 0), 12
+UPGRADE_STEPS = ("A rolling upgrade starts from 0.4.0 at level 12. Either install 0.4.0 first, and wait "
+                 "until `vigie level` shows 12; or stop all centres, install the new package on each, and "
+                 "start them. Then run this again. See ops/docs/runbook-upgrade.md")
+
 
 @dataclass
 class Facts:
@@ -38,6 +45,11 @@ class Facts:
     outdated: list[str] = field(default_factory=list)  #: units, and "settings" or "monitoring"
     inventory: Table = field(default_factory=dict)  #: see inventory_history.py
 
+    def is_too_old(self) -> bool:
+        """It is a centre whose release cannot run beside this one."""
+        release = re.search(r"(\d+)\.(\d+)\.(\d+)", self.version)
+        return self.has_data and (not release or tuple(map(int, release.groups())) < RELEASE_MIN)
+
 
 @dataclass
 class Survey:
@@ -48,6 +60,7 @@ class Survey:
     hl7_hospitals: list[str] = field(default_factory=list)  #: those that need a feed
     saved: dict[str, Archive] = field(default_factory=dict)  #: the newest settings of each centre
     was_founded: bool = False
+    level: int = LEVEL_MIN  #: of the federation, if it is in service
 
 
 @dataclass
@@ -80,6 +93,8 @@ class Plan:
                          if not facts.is_by_hand or name in goal.reinstall}
         self.running = {name for name, site in self.sites.items() if site["in_service"]}
         self.refusals = [text for centre in goal.centres for text in self.conflicts(centre)]
+        if survey.level < LEVEL_MIN:
+            self.refusals.append(f"the federation is at level {survey.level}. {UPGRADE_STEPS}")
         if not self.sites:
             self.plan_first_start()
             return

@@ -10,7 +10,7 @@ from pathlib import Path
 from . import access, inventory_history, saved_settings, settings
 from .federation import ACCOUNTS
 from .inventory import Inventory, load
-from .planner import ACTIONS, Facts, Goal, Plan, Survey
+from .planner import ACTIONS, UPGRADE_STEPS, Facts, Goal, Plan, Survey
 from .steps import Steps
 from .system import Failure, Table, public_key, read_toml, run, echo, version, write
 
@@ -34,10 +34,24 @@ class Installation(Steps):
                     channel.call("take_over")
                 yield name, Facts(**channel.call("facts", self.inventory.federation, name))
 
+    def check_releases(self, addresses: dict[str, str]) -> None:
+        """Before any machine is changed, and before `vigie` asks a node that it may not understand."""
+        machines = {name: Facts(**self.channels[address].call("facts", self.inventory.federation, name))
+                    for name, address in addresses.items() if address in self.channels}
+        if old := [f"{name} has {facts.version}" for name, facts in machines.items() if facts.is_too_old()]:
+            raise Failure(f"{', '.join(old)}. {UPGRADE_STEPS}\nNothing was changed.")
+
     def connect(self) -> None:
         """Nobody can run `vigie join` for a centre that is down, so it is awaited only if it is named."""
         addresses = {name: centre.address for name, centre in self.centres.items()}
-        self.log_in(addresses, () if self.options.dry_run else self.options.package)
+        without_package = {}
+        for name, address in addresses.items():
+            try:
+                self.log_in({name: address})
+            except Failure:
+                without_package[name] = address
+        self.check_releases(addresses)
+        self.log_in(without_package, () if self.options.dry_run else self.options.package)
         if len(self.channels) < len(addresses):
             self.survey_centres()
             self.offer_joins({name: address for name, address in addresses.items()
@@ -55,7 +69,7 @@ class Installation(Steps):
             hospitals = self.federation.directory().get("establishment", [])
             self.survey.hospitals = {one["name"]: one["doors"] for one in hospitals}
             self.survey.hl7_hospitals = [one["name"] for one in hospitals if one.get("recipients")]
-            self.survey.sites = self.federation.sites()
+            self.survey.sites, self.survey.level = self.federation.sites(), self.federation.level()
 
     def survey_former_machines(self) -> None:
         """The other centres' settings still list them, because these are updated last."""
@@ -206,7 +220,6 @@ class Installation(Steps):
             self.apply(plan)
         self.write_client_file()
         self.share_settings(plan)
-        (self.folder / "installed.json").unlink(missing_ok=True)  # left by 0.2.0
         self.check(list(plan.machines))
         for warning in self.warnings():
             echo(f"warning: {warning}")

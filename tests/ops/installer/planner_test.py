@@ -14,9 +14,12 @@ from unittest import mock
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "ops"))
 from installer import inventory_history, saved_settings  # noqa: E402
+from installer.access import Ssh  # noqa: E402
 from installer.destinations import Alerts  # noqa: E402
 from installer.inventory import Centre, Inventory  # noqa: E402
 from installer.planner import Facts, Goal, Plan, Survey  # noqa: E402
+from installer.system import Failure  # noqa: E402
+from installer.workstation import Installation  # noqa: E402
 
 
 def archive(centre, changed_at, hospital="gap"):
@@ -74,6 +77,42 @@ class OutdatedFolder(unittest.TestCase):
             self.assertEqual(inventory_history.overwritten(second, own, changed), keys)
 
 
+class OlderRelease(unittest.TestCase):
+    """`a` has no package yet, and `b` is a centre."""
+
+    def connect(self, version):
+        self.centre, self.installed = mock.Mock(), []
+        self.centre.call.return_value = {"version": version, "has_data": True}
+
+        def log_in(ssh, packages):
+            if ssh.centre == "b":
+                return self.centre
+            if not packages:
+                raise Failure("a lacks the package")
+            self.installed.append(ssh.centre)
+            return mock.Mock()
+
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        options = mock.Mock(inventory=folder / "inventory.toml", ssh="ssh", dry_run=False,
+                            package=["new.deb"], patience=[])
+        options.inventory.touch()
+        inventory = Inventory("f", "A", [Centre(name, name, name) for name in "ab"])
+        with mock.patch.object(Ssh, "open", log_in):
+            Installation(inventory, options, folder).connect()
+
+    def test_before_0_4_0_nothing_is_changed_and_both_ways_are_named(self):
+        for version in ("vigie 0.3.0+f750e0e", "vigie 0.2.0", "vigie"):
+            with self.assertRaisesRegex(Failure, "^b has vigie.* install 0.4.0 first.* or stop all centres"):
+                self.connect(version)
+            self.assertEqual(self.installed, [])
+            self.assertEqual(self.centre.mock_calls, [mock.call.call("facts", "f", "b")])
+
+    def test_from_0_4_0_on_the_installation_goes_on(self):
+        for version in ("vigie 0.4.0+22b6a0a", "vigie 0.10.0", "vigie 1.0.0"):
+            self.connect(version)
+            self.assertEqual(self.installed, ["a"])
+
+
 class Planner(unittest.TestCase):
     """A centre's name, code, address and key are the same letter. `a` leads."""
 
@@ -119,6 +158,10 @@ class Planner(unittest.TestCase):
         self.expect("upgrade b c a")
         self.machines["b"].version = "2"
         self.expect("upgrade c a")
+
+    def test_an_upgrade_waits_for_level_12(self):
+        self.goal.version, self.goal.has_package, self.survey.level = "2", True, 11
+        self.assertRegex(self.refusals(), "at level 11.* install 0.4.0 first.* or stop all centres")
 
     def test_a_restart_is_refused_exactly_when_the_other_voters_are_no_majority(self):
         for names, down in itertools.product(("abc", "abcde", "abcdefg"), range(3)):

@@ -84,8 +84,7 @@ class Federation:
         def one(name: str) -> None:
             self.machines[name].give(package)
             self.follow_at("install.md", "Prepare the machines", name)
-            if package == self.package:  # the installer of 0.3.0 needs them
-                self.machines[name].drop_package_lists()
+            self.machines[name].drop_package_lists()
 
         self.boot(*names)
         with concurrent.futures.ThreadPoolExecutor() as pool:
