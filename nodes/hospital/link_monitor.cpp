@@ -4,7 +4,6 @@
 #include <array>
 #include <utility>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "messages/hl7/orders/fields.hpp"
 #include "messages/support/text.hpp"
 #include "nodes/hospital/feed_map.hpp"
@@ -224,9 +223,8 @@ void LinkMonitor::follow_service(bool is_in_service, BootTime now) {
 NoteLinks LinkMonitor::changes(const room::State& state, FedTime now, bool is_in_service,
                                BootTime boot) {
   const std::lock_guard lock(mutex_);
-  if (!state.local_room()) follow_service(is_in_service, boot);
-  const bool is_shared =
-      !state.local_room() && room::levels::delivers_every_message(state.scalars().level);
+  const bool is_shared = !state.local_room();
+  if (is_shared) follow_service(is_in_service, boot);
   NoteLinks changed;
   for (auto& [name, link] : links_) {
     LinkRecord record = configured_link(link.settings, link.hospital, state.directory(), self_);

@@ -61,10 +61,6 @@ std::string without_nulls(const std::string& sealed) {
   });
 }
 
-std::string without_times(const std::string& sealed) {
-  return edited(sealed, [](hl7::Sealed& opened) { opened.order_time = opened.facts_time = {}; });
-}
-
 std::string identity_only(const std::string& sealed) {
   return edited(sealed, [](hl7::Sealed& opened) {
     hl7::Sealed out;

@@ -19,8 +19,6 @@ std::string without_nulls(const std::string& sealed);
 std::string of_patient(const std::string& known, const std::string& newer);
 /// Who sent it is forgotten: it was no order, and whose order comes is answered.
 std::string without_sender(const std::string& sealed);
-/// Below level 9 a payload's times would make an order that is sent again a new one.
-std::string without_times(const std::string& sealed);
 /// Only who the patient is, without their stay.
 std::string identity_only(const std::string& sealed);
 /// Only the context and documents that hold for any procedure of the order.

@@ -163,7 +163,7 @@ void set_outstanding(const presentation::ProblemFacts& facts, telemetry::RoomMet
 
 void add_due_waits(const std::optional<replies::Incidents>& incidents, const char* room,
                    telemetry::GaugeSet::Values& counts) {
-  if (!incidents || !incidents->waits) return;
+  if (!incidents) return;
   const auto add = [&](const std::string& wait, Urgency urgency, replies::WaitStage stage,
                        std::uint32_t count) {
     counts[{{"room", room},
@@ -171,12 +171,12 @@ void add_due_waits(const std::optional<replies::Incidents>& incidents, const cha
             {"urgency", std::string(name_of(urgency))},
             {"wait", wait}}] += count;
   };
-  // By these zeros, alert rules tell a queue with nothing due from a node of an earlier release.
+  // The alert rules stay silent while a queue's count is zero, so it is always exported.
   for (const char* queue : {"regulator", "reader"}) {
     for (int u = 0; u < urgency_count; ++u)
       add(queue, static_cast<Urgency>(u), replies::WaitStage::duty_head, 0);
   }
-  for (const replies::WaitGroup& group : *incidents->waits)
+  for (const replies::WaitGroup& group : incidents->waits)
     add(group.wait, group.urgency, group.stage, group.count);
 }
 
@@ -201,8 +201,7 @@ std::vector<replies::Problem> exported_problems(const presentation::ProblemFacts
   auto rows = presentation::problems(facts);
   std::erase_if(rows, [](const replies::Problem& row) { return row.kind == "key_ends"; });
   Set<Role> roles;
-  for (const replies::Expiry& row :
-       facts.status.expiries.value_or(std::vector<replies::Expiry>{})) {
+  for (const replies::Expiry& row : facts.status.expiries) {
     if (row.alerts && row.id.starts_with("key:"))
       roles.bits |= directory.person(row.person_id)->roles.bits;
   }
@@ -356,7 +355,7 @@ void set_gauges(const actors::Host& host, const actors::Host* local, actors::Now
   set_hospitals(*facts.incidents, metrics.room);
   set_outstanding(facts, metrics.room);
   set_due_waits(facts, metrics.room);
-  metrics.room.exams_idle.set(facts.incidents->idle.value_or(replies::IdleExams{}).count);
+  metrics.room.exams_idle.set(facts.incidents->idle.count);
   set_tables(host.node().room_view(now), metrics.room);
   set_problems(facts, host.directory(), metrics.service);
   set_known_scopes(host.node().health.is_settled(), facts.status, metrics.service);

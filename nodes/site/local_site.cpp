@@ -3,7 +3,6 @@
 #include <random>
 #include <utility>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "actors/core/room/rules/local_room.hpp"
 #include "actors/host/alone/local_ports.hpp"
 #include "nodes/site/black_box_file.hpp"
@@ -30,11 +29,7 @@ void LocalAccess::take_over(ExamId shared, std::function<void(const Answer&)> do
 
 void LocalAccess::find(std::vector<ExamQuery> queries,
                        std::function<void(std::vector<std::vector<Exam>>)> done) {
-  auto reply = [this, done = std::move(done)](auto found, std::optional<Level> level) {
-    if (level) level_ = std::max(*level, room::levels::of_local_rooms);
-    done(std::move(found));
-  };
-  room_.post_one(actors::FindExams{actors::to_local_room, std::move(queries), std::move(reply)});
+  room_.post_one(actors::FindExams{actors::to_local_room, std::move(queries), std::move(done)});
 }
 
 void LocalAccess::recall(std::vector<MemoKey> keys, std::function<void(std::vector<Memo>)> done) {
@@ -44,8 +39,6 @@ void LocalAccess::recall(std::vector<MemoKey> keys, std::function<void(std::vect
 void LocalAccess::catch_up(std::function<void(Errc)> done) {
   room_.post_one(actors::CatchUp{actors::to_local_room, std::move(done)});
 }
-
-Level LocalAccess::level() const { return level_; }
 
 void LocalAccess::outdated_copies(std::function<void(std::vector<Exam>)> done) {
   room_.post_one(actors::GetOutdatedCopies{std::move(done)});

@@ -8,7 +8,6 @@
 #include <memory>
 #include <thread>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "actors/host/actor/room_actor.hpp"
 #include "actors/host/alone/local_ports.hpp"
 #include "messages/types/node/local_room_port.hpp"
@@ -33,7 +32,6 @@ class LocalAccess final : public LocalRoomPort {
             std::function<void(std::vector<std::vector<Exam>>)> done) override;
   void recall(std::vector<MemoKey> keys, std::function<void(std::vector<Memo>)> done) override;
   void catch_up(std::function<void(Errc)> done) override;
-  Level level() const override;
   void outdated_copies(std::function<void(std::vector<Exam>)> done) override;
   void confirm_copy(ExamId copy, std::function<void(const Answer&)> done) override;
   void stored_reports(std::function<void(std::vector<FileReport>)> done) override;
@@ -42,7 +40,6 @@ class LocalAccess final : public LocalRoomPort {
   actors::RoomHandle& room_;
   std::atomic<LocalState> state_{LocalState::closed};
   std::atomic<bool> is_frozen_{false};
-  std::atomic<Level> level_{room::levels::of_local_rooms};  ///< as of the last find()
 };
 
 class LocalSite final : public actors::LocalRoomPorts {

@@ -2,7 +2,6 @@
 // query thread.
 #pragma once
 
-#include <atomic>
 #include <functional>
 #include <vector>
 
@@ -18,11 +17,7 @@ class RoomLookup final : public ExamLookup, public hospital::ArchiveReader {
   /// @param done Called on the room's thread.
   void find(std::vector<ExamQuery> queries,
             std::function<void(std::vector<std::vector<Exam>>)> done) override {
-    auto reply = [this, done = std::move(done)](auto found, std::optional<Level> level) {
-      level_ = *level;
-      done(std::move(found));
-    };
-    room_.post_one(actors::FindExams{actors::to_shared_room, std::move(queries), std::move(reply)});
+    room_.post_one(actors::FindExams{actors::to_shared_room, std::move(queries), std::move(done)});
   }
   void recall(std::vector<MemoKey> keys, std::function<void(std::vector<Memo>)> done) override {
     room_.post_one(actors::FindMemos{actors::to_shared_room, std::move(keys), std::move(done)});
@@ -47,11 +42,9 @@ class RoomLookup final : public ExamLookup, public hospital::ArchiveReader {
                                            patients.hospital,
                                            std::move(patients.other_numbers)});
   }
-  Level level() const override { return level_; }
 
  private:
   actors::RoomHandle& room_;
-  std::atomic<Level> level_{Level{1}};  ///< as of the last find()
 };
 
 }  // namespace vigie::site

@@ -8,7 +8,6 @@
 #include <random>
 #include <utility>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "actors/core/room/state/blank.hpp"
 #include "actors/host/actor/room_actor.hpp"
 #include "actors/host/disk.hpp"
@@ -420,10 +419,7 @@ bool Site::kill_actor(std::string_view name) {
 void Site::announce_stop() {
   const auto recorded = std::make_shared<std::promise<void>>();
   const auto reply = recorded->get_future();
-  parts_->lookup.find({}, [&p = *parts_, recorded](const auto&) {  // updates its level()
-    if (!room::levels::delivers_every_message(p.lookup.level())) return recorded->set_value();
-    p.room.propose(NoteLinks{{}, true}, [recorded](const Answer&) { recorded->set_value(); });
-  });
+  parts_->room.propose(NoteLinks{{}, true}, [recorded](const Answer&) { recorded->set_value(); });
   (void)is_answered(reply);
 }
 

@@ -71,7 +71,6 @@ class EntryNode final : public Intake, public ExamLookup, public hospital::Archi
     done(room::recall(pair.state(), keys));
   }
   void catch_up(std::function<void(Errc)> done) override { done(Errc::ok); }
-  Level level() const override { return pair.room().level(); }
   void read_closed(std::vector<ExamId> ids, std::function<void(std::vector<Exam>)> done) override {
     std::vector<Exam> found;
     for (const room::ArchivedExam& closed : pair.archive()) {
@@ -84,7 +83,6 @@ class EntryNode final : public Intake, public ExamLookup, public hospital::Archi
   /// Completes it as actors::Serving does.
   void from_client(Proposal proposal) {
     if (!codec::decode_proposal(codec::encode_proposal(proposal))) return;
-    if (!check_level(proposal.command, level())) return;
     if (holds_any<Submit, Amend, LinkOrder, ProvideInfo, PostMessage>(proposal.command)) {
       hospital::complete_order(pair.state(), nullptr, pair.state().utc(), proposal);
       hospital::compare_with_twins(pair.state(), nullptr, proposal.command);
@@ -236,7 +234,6 @@ class Script {
     if (const Exam* exam = open_exam(order.request.key.number)) candidates.exams = {*exam};
     const auto planned = hospital::plan({candidates}, {.directory = *directory_,
                                                        .federation = directory_->federation,
-                                                       .level = {},
                                                        .is_news = true,
                                                        .time = {{}, node_.pair.state().utc()},
                                                        .source = hospital::OrderSource::client});
@@ -296,7 +293,7 @@ class Script {
 
 Level level_of(std::string_view script) {
   if (script.size() < 3 || script[0] != 'O') return level_max;
-  return script[2] == '8' ? Level{8} : script[2] == '9' ? Level{9} : level_max;
+  return script[2] == '8' || script[2] == '9' ? level_min : level_max;
 }
 
 }  // namespace

@@ -161,8 +161,8 @@ struct InputHandler {
   }
   void operator()(FindExams& x) const {
     const Host* host = host_of(x.room);
-    if (!host) return x.done(std::vector<std::vector<Exam>>(x.queries.size()), std::nullopt);
-    x.done(room::look_up(host->room().state(), x.queries), host->room().level());
+    if (!host) return x.done(std::vector<std::vector<Exam>>(x.queries.size()));
+    x.done(room::look_up(host->room().state(), x.queries));
   }
   void operator()(FindMemos& x) const {
     const Host* host = host_of(x.room);

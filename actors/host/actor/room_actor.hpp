@@ -77,7 +77,7 @@ struct CatchUp {  ///< a read barrier: see Host::on_barrier()
 struct FindExams {
   Target room;
   std::vector<ExamQuery> queries;
-  std::function<void(std::vector<std::vector<Exam>>, std::optional<Level>)> done;
+  std::function<void(std::vector<std::vector<Exam>>)> done;
 };
 struct FindMemos {
   Target room;

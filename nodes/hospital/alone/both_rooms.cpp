@@ -89,12 +89,9 @@ class RoomChooser {
     const bool has_local =
         std::ranges::any_of(exams, [this](const Exam* exam) { return rooms_.is_local(*exam); });
     if (!is_open_ && !has_local) return {.is_shared = true};
-    // The local room would refuse an INS that it does not know, if it comes without a number.
-    const bool is_known_elsewhere =
-        !has_local && !exams.empty() && !matches_.order(i).request.patient_key;
     // Most ADT messages concern no exam. They must not take the space of those that do.
     const bool may_have_closed = !matches_.order(i).prior.pid.empty();
-    return {.is_local = !is_known_elsewhere,
+    return {.is_local = true,
             .is_stored = !exams.empty() || may_have_closed || !store_.is_half_full()};
   }
 
@@ -239,7 +236,7 @@ void BothRooms::look_up(ExamLookup& local, const OrderRun::Ports& shared, OrderR
     shared.inbox->post([=, in_local = std::move(in_local)] {
       shared.lookup.find(rooms->queries_.all(), [=](Found in_shared) {
         shared.inbox->post([=, in_shared = std::move(in_shared)] {
-          const auto match = [&] { rooms->match(in_local, in_shared, shared.lookup.level()); };
+          const auto match = [&] { rooms->match(in_local, in_shared); };
           done(telemetry::completes("hl7_matching", match) ? rooms : nullptr);
         });
       });
@@ -247,7 +244,7 @@ void BothRooms::look_up(ExamLookup& local, const OrderRun::Ports& shared, OrderR
   });
 }
 
-void BothRooms::match(const Found& local, const Found& shared, Level level) {
+void BothRooms::match(const Found& local, const Found& shared) {
   Found both(shared.size());
   for (std::size_t i = 0; i < both.size(); ++i) {
     for (const Exam& exam : local[i]) {
@@ -265,7 +262,7 @@ void BothRooms::match(const Found& local, const Found& shared, Level level) {
   order_candidates_ = queries_.by_order(both);
   for (OrderCandidates& one : order_candidates_)
     one.successor.reset();  // the run in the chosen room follows merges
-  around_.emplace(Surroundings{*context_.directory, context_.federation, level, true, false,
+  around_.emplace(Surroundings{*context_.directory, context_.federation, true, false,
                                context_.unknown_status, context_.time});
   matches_.emplace(order_candidates_, *around_);
 }
@@ -296,7 +293,7 @@ hl7::Order BothRooms::as_new_order(std::size_t i) const {
   if (std::ranges::none_of(order_candidates_[i].exams, is_shared)) return order;
   order.request = OrderRequests(*matches_).new_request(i, {});
   order.request.sealed =
-      with_known_hazards(order.request.sealed, order_candidates_[i], matches_->exam(i), {});
+      with_known_hazards(order.request.sealed, order_candidates_[i], matches_->exam(i));
   if (order.request.key == orders_[i].request.key) {
     order.request.key = received_[i].request.key;
   } else {

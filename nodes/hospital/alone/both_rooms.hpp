@@ -50,7 +50,7 @@ class BothRooms {
 
  private:
   using Found = std::vector<std::vector<Exam>>;
-  void match(const Found& local, const Found& shared, Level level);
+  void match(const Found& local, const Found& shared);
 
   OrderRun::Context context_;
   std::vector<hl7::Order> received_, orders_;

@@ -163,7 +163,6 @@ class ClientRun : public std::enable_shared_from_this<ClientRun> {
   void make_plan() {
     const Surroundings around{.directory = *directory_,
                               .federation = directory_->federation,
-                              .level = {},  // a client's commands are the same at every level
                               .is_news = round_ > 1,
                               .time = {{}, now_},
                               .source = OrderSource::client};

@@ -355,7 +355,6 @@ Received FeedIntake::received_in(Prepared& prepared) {
   OrderRun::Context context{trial ? trial_.directory() : directory_, federation_, feed->can_tell(),
                             feed->settings.unknown_status};
   context.time = {[feed](UtcTime utc) { return feed->clock.offset_minutes(utc); }, utc_now()};
-  context.merges = trial ? nullptr : &merges_;
   if (!trial) context.feed = feed->settings.name;
   context.answer_directly = feed->answer_directly;
   context.count_acknowledgement = [this, feed] {

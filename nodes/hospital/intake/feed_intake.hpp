@@ -109,7 +109,6 @@ class FeedIntake {
   LateRejections rejections_{ports_};
   RefusedOrders refused_{ports_};
   std::optional<RefusedOrders> refused_locally_;
-  MergedPatients merges_;
   std::uint64_t answers_ = 0;
 };
 

@@ -4,7 +4,6 @@
 #include <vector>
 
 #include "actors/core/delivery/message_ids.hpp"
-#include "actors/core/room/rules/levels.hpp"
 #include "actors/core/room/state/canonical.hpp"
 #include "messages/hl7/text/charset.hpp"
 #include "messages/types/base/limits.hpp"
@@ -86,7 +85,6 @@ void LateRejections::record_in_shared_room(const LateRejection& rejection, const
   shared_.lookup.catch_up(posted<Errc>(shared_.inbox, [=, this](Errc code) {
     if (code != Errc::ok) return done(code);
     fail_delivery(shared_, rejection, done, [=, this] {
-      if (!room::levels::keeps_memos(shared_.lookup.level())) return done(Errc::ok);
       propose_rejection(shared_, rejection_without_exam(rejection), done);
     });
   }));

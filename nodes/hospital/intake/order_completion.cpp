@@ -8,7 +8,6 @@
 
 #include "actors/core/room/exam_lookup.hpp"
 #include "actors/core/room/rules/context.hpp"
-#include "actors/core/room/rules/levels.hpp"
 #include "messages/calendar/civil.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/support/text.hpp"
@@ -34,7 +33,6 @@ std::span<Request> requests_of(Command& command) {
 Surroundings client_surroundings(const room::State& state, UtcTime now) {
   return {.directory = state.directory(),
           .federation = state.directory().federation,
-          .level = state.scalars().level,
           .time = {{}, now},
           .source = OrderSource::client};
 }
@@ -155,23 +153,20 @@ Batch guarded_by(const room::State& state, const std::vector<ExamQuery>& queries
 /// A link is completed as a change that gives the exam what both requests say.
 Batch complete_link(const room::State& state, const room::State* shared, UtcTime now,
                     LinkOrder& link) {
-  const bool keeps_memos = room::levels::keeps_memos(state.scalars().level);
   const std::vector<ExamQuery> queries = {{{link.exam, {}}, {}}, {{link.same, link.key}, {}}};
   const auto found = room::look_up(state, queries);
   const auto is_open = [](const auto& exams) { return !exams.empty() && !has_left(exams[0]); };
   Batch follow_up;
-  if (std::ranges::all_of(found, is_open) && (link.same || keeps_memos)) {
+  if (std::ranges::all_of(found, is_open)) {
     const Exam& exam = found[0][0];
     Request both = found[1][0].request;
     link.sealed = both.sealed = hl7::joined(exam.request.sealed, both.sealed);
-    if (!keeps_memos) return {};
     both.key = exam.request.key;
     Command change = Amend{restated(exam, both), {}};
     follow_up = complete_requests(state, shared, now, change);
     link.sealed = std::get<Amend>(change).request.sealed;
     link.assessment = std::get<Amend>(change).assessment;
   }
-  if (!keeps_memos) return {};
   return guarded_by(state, queries, std::move(follow_up));
 }
 
@@ -179,8 +174,7 @@ Batch complete_link(const room::State& state, const room::State* shared, UtcTime
 /// data.
 Batch complete_identity(const room::State& state, const room::State* shared, UtcTime now,
                         const CloseTask& answer) {
-  if (answer.task != TaskKind::identity || !room::levels::keeps_memos(state.scalars().level))
-    return {};
+  if (answer.task != TaskKind::identity) return {};
   const std::vector<ExamQuery> queries = {{{answer.exam, {}}, {}}};
   const std::vector<Exam> found = room::look_up(state, queries).front();
   if (found.empty() || !has_proposed_identity(found[0].request.sealed))
@@ -252,9 +246,7 @@ Batch complete_message(const room::State& state, const room::State* shared, UtcT
                        const Proposal& proposal) {
   const auto& message = std::get<PostMessage>(proposal.command);
   const auto sender = state.sessions().find(proposal.session);
-  if (!room::levels::acknowledges_new_text(state.scalars().level) || !sender ||
-      (sender->role != Role::requester && sender->role != Role::technologist))
-    return {};
+  if (!sender || (sender->role != Role::requester && sender->role != Role::technologist)) return {};
   const std::vector<Exam> found = room::look_up(state, {{{message.exam, {}}, {}}}).front();
   if (found.empty() || stage_of(found[0]) >= ExamState::ready) return {};
   if (sender->role == Role::technologist && support::trim(message.text).ends_with('?')) return {};
@@ -303,10 +295,10 @@ void complete_order(const room::State& state, const room::State* shared, UtcTime
     proposal.follow_up = complete_identity(state, shared, now, *close);
   } else if (std::holds_alternative<PostMessage>(proposal.command)) {
     proposal.follow_up = complete_message(state, shared, now, proposal);
-  } else if (room::levels::keeps_memos(state.scalars().level)) {
-    const auto* answer = std::get_if<ProvideInfo>(&proposal.command);
-    proposal.follow_up = answer ? complete_answer(state, shared, now, *answer)
-                                : complete_requests(state, shared, now, proposal.command);
+  } else if (const auto* answer = std::get_if<ProvideInfo>(&proposal.command)) {
+    proposal.follow_up = complete_answer(state, shared, now, *answer);
+  } else {
+    proposal.follow_up = complete_requests(state, shared, now, proposal.command);
   }
 }
 

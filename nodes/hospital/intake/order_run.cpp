@@ -4,12 +4,13 @@
 #include <utility>
 #include <variant>
 
-#include "actors/core/room/rules/levels.hpp"
+#include "messages/hl7/orders/action.hpp"
 #include "messages/types/base/assert.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/node/ledger_rows.hpp"
 #include "messages/types/protocol/batch.hpp"
 #include "nodes/hospital/feed_map.hpp"
+#include "nodes/hospital/memory/merges.hpp"
 #include "nodes/hospital/memory/patient_memory.hpp"
 #include "nodes/hospital/plan/closed_exams.hpp"
 #include "nodes/hospital/plan/patient_facts.hpp"
@@ -73,6 +74,13 @@ bool may_change_memos(const hl7::Order& order) {
   return order.action == hl7::Action::amend_identity ||
          (order.action == hl7::Action::update_context &&
           !facts_in(hl7::unsealed(order.request.sealed)).empty());
+}
+
+/// A discharge is a warning only while the exam is open, and a lagging node may miss its signature.
+bool depends_on_exam_state(const hl7::Order& order) {
+  return hl7::is_about_patient(order.action) &&
+         std::ranges::contains(hl7::unsealed(order.request.sealed).context, hl7::stay_code,
+                               &hl7::ContextItem::code);
 }
 
 bool is_harmless_refusal(const Step& step, Errc code) {
@@ -189,12 +197,10 @@ void OrderRun::look_up() {
   ports_.lookup.find(lookups_->queries(), await(State::looking_up, &OrderRun::on_found));
 }
 
-bool OrderRun::keeps_memos() const { return room::levels::keeps_memos(ports_.lookup.level()); }
-
 Surroundings OrderRun::surroundings(bool is_sure) const {
   const bool is_news = new_orders_ == NewOrders::differ;
-  return {*context_.directory,     context_.federation, ports_.lookup.level(), is_sure,  is_news,
-          context_.unknown_status, context_.time,       OrderSource::feed,     archived_};
+  return {*context_.directory,     context_.federation, is_sure,           is_news,
+          context_.unknown_status, context_.time,       OrderSource::feed, archived_};
 }
 
 std::variant<Plan, hl7::Refusal> OrderRun::plan_for(bool is_sure) const {
@@ -203,25 +209,16 @@ std::variant<Plan, hl7::Refusal> OrderRun::plan_for(bool is_sure) const {
 
 void OrderRun::on_found(const Found& found) {
   lookups_->take_exams(found);
-  if (!keeps_memos()) return on_recalled({});
   ports_.lookup.recall(lookups_->keys(), await(State::looking_up, &OrderRun::on_recalled));
 }
 
 void OrderRun::on_recalled(const std::vector<Memo>& found) {
-  std::vector<Memo> memos = found;
-  if (context_.merges) context_.merges->recall(lookups_->keys(), memos);
   for (hl7::Order& order : orders_) {
-    if (order.prior.pid.empty()) continue;
-    if (!room::levels::compares_identities(ports_.lookup.level())) {
-      if (order.request.patient_key) continue;
-      return refuse(
-          {hl7::ErrorCode::required_field, {"PID", 1, 3}, "Identifiant patient (IPP) absent"});
-    }
-    if (!complete_prior(MemoSet(memos), order)) continue;
+    if (order.prior.pid.empty() || !complete_prior(MemoSet(found), order)) continue;
     lookups_.emplace(orders_, context_.federation, OrderSource::feed);
     return look_up();
   }
-  lookups_->take_memos(std::move(memos)) ? look_up() : read_archive();
+  lookups_->take_memos(found) ? look_up() : read_archive();
 }
 
 /// A new order never waits for the disk.
@@ -243,8 +240,7 @@ void OrderRun::on_archive_read(const std::vector<Exam>& found) {
 
 void OrderRun::make_plan() {
   const bool is_sure = replica_ == Replica::caught_up;
-  const bool may_batch =
-      entries_ == Entries::one && room::levels::knows_batches(ports_.lookup.level());
+  const bool may_batch = entries_ == Entries::one;
   auto planned = plan_for(is_sure);
   const bool assumes_absence = !is_sure && is_unknown_order(planned);
   if (assumes_absence) {
@@ -255,17 +251,18 @@ void OrderRun::make_plan() {
   }
   if (auto* refusal = std::get_if<hl7::Refusal>(&planned)) return refuse(std::move(*refusal));
   plan_ = std::get<Plan>(std::move(planned));
-  const bool concerns_memos = keeps_memos() && std::ranges::any_of(orders_, may_change_memos);
+  const bool concerns_memos = std::ranges::any_of(orders_, may_change_memos);
   if (plan_.steps.empty() && concerns_memos && !is_sure) return catch_up();
   step_ = 0;
   outcome_.begin(std::move(plan_.unchanged));
   if (!may_batch || plan_.steps.empty()) return propose_next();
   const Command& first = plan_.steps.front().command;
   if (assumes_absence || concerns_memos || plan_.steps.size() > 1 ||
-      std::holds_alternative<Remember>(first)) {
+      std::holds_alternative<Remember>(first) ||
+      std::ranges::any_of(orders_, depends_on_exam_state)) {
     return propose_batch(true);
   }
-  keeps_memos() && has_submit(first) ? propose_batch(false) : propose_next();
+  has_submit(first) ? propose_batch(false) : propose_next();
 }
 
 void OrderRun::catch_up() {
@@ -382,23 +379,19 @@ void OrderRun::read_back() {
 void OrderRun::on_read_back(const Found& found) {
   std::vector<Exam> records;
   for (const auto& list : found) records.insert(records.end(), list.begin(), list.end());
-  Verdict verdict = outcome_.verdict(records, *context_.directory);
-  const bool is_taken = std::holds_alternative<hl7::Taken>(std::get<hl7::Answer>(verdict.answer));
-  if (is_taken && context_.merges && !keeps_memos())
-    context_.merges->remember(orders_, lookups_->memos());
-  verdict_ = std::move(verdict);
-  const bool is_recorded =
-      !context_.feed.empty() && room::levels::delivers_every_message(ports_.lookup.level());
+  verdict_ = outcome_.verdict(records, *context_.directory);
   for (const Exam& exam : records) {
     if (!outcome_.needs_notice(exam) || has_ending_for(exam, context_.feed, *context_.directory))
       continue;
-    if (is_recorded) follow_ups_.emplace_back(NotifySender{exam.id, context_.feed});
-    if (!is_recorded && context_.answer_directly) context_.answer_directly(exam);
+    if (!context_.feed.empty()) {
+      follow_ups_.emplace_back(NotifySender{exam.id, context_.feed});
+    } else if (context_.answer_directly) {
+      context_.answer_directly(exam);
+    }
   }
   FormerPatients patients{{}, orders_.front().request.establishment, {}};
   for (const hl7::Order& order : orders_) add_former_patients(order, context_.federation, patients);
-  if ((patients.keys.empty() && patients.other_numbers.empty()) || !ports_.archive ||
-      !room::levels::delivers_every_message(ports_.lookup.level()))
+  if ((patients.keys.empty() && patients.other_numbers.empty()) || !ports_.archive)
     return follow_up();
   // The archive is read last, so an exam that closes meanwhile is found in one place or the other.
   ports_.archive->find_closed(std::move(patients),

@@ -9,12 +9,12 @@
 //   following_up the room's answer    done
 //
 // Every state can also end in done, with a refusal, an error or an exception. A plan that has
-// several commands, or relies on an exam being absent or on memos, is a Batch: the room repeats the
-// lookups and applies all or none.
+// several commands, or relies on an exam's absence or state or on memos, is a Batch: the room
+// repeats the lookups and applies all or none.
 //
-// Below level 9, and when a batch is too large, outdated too often or in conflict with itself,
-// the commands are proposed one by one, new requests first. If a later one is refused, the answer
-// is AE, and the earlier ones stay and get a task: sending the message again repeats nothing.
+// When a batch is too large, outdated too often or in conflict with itself, the commands are
+// proposed one by one, new requests first. If a later one is refused, the answer is AE, and the
+// earlier ones stay and get a task: sending the message again repeats nothing.
 #pragma once
 
 #include <cstddef>
@@ -34,7 +34,6 @@
 #include "messages/types/node/intake.hpp"
 #include "nodes/hospital/archive_reader.hpp"
 #include "nodes/hospital/inbox.hpp"
-#include "nodes/hospital/memory/merges.hpp"
 #include "nodes/hospital/memory/order_lookups.hpp"
 #include "nodes/hospital/plan/order_plan.hpp"
 
@@ -91,9 +90,8 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
     bool can_tell = false;  ///< the feed takes notices as messages (results, refusal = "message")
     settings::FeedUnknownStatus unknown_status = settings::FeedUnknownStatus::list;
     hl7::TimeReference time = {};
-    MergedPatients* merges = nullptr;  ///< outlives the run; may be null
-    std::string feed = {};             ///< the sender, for NotifySender; empty if it is in trial
-    /// Takes the place of NotifySender in trial and below level 11.
+    std::string feed = {};  ///< the sender, for NotifySender; empty if it is in trial
+    /// Takes the place of NotifySender in trial.
     std::function<void(const Exam&)> answer_directly = {};
     std::function<void()> count_acknowledgement = {};  ///< of new text alone
   };
@@ -141,7 +139,6 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
   void advance(const std::function<void()>& work);
   void begin();
   void make_plan();
-  bool keeps_memos() const;
   Surroundings surroundings(bool is_sure) const;
   std::variant<Plan, hl7::Refusal> plan_for(bool is_sure) const;
   /// The answer to the step under way. @return false: the run has entered another state.

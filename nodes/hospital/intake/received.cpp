@@ -31,11 +31,6 @@ std::optional<hl7::Refusal> refusal_of_result(Errc code, bool is_engine_listed) 
       return hl7::Refusal{ErrorCode::unknown_key, {"PID", 1, 3}, "Examen d'un autre patient"};
     case Errc::limit_reached:
       return hl7::Refusal{ErrorCode::table_value, {"OBX", 1}, "Trop de résultats déjà conservés"};
-    case Errc::level_too_low:
-    case Errc::unknown_command:
-      return hl7::Refusal{ErrorCode::message_type,
-                          {"MSH", 1, 9},
-                          "Les résultats d'IA demandent le niveau 9 de la fédération"};
     default:
       if (is_not_now(code)) return std::nullopt;
       if (is_engine_listed) return refusal_of(code);
@@ -65,7 +60,7 @@ struct ResultRun : std::enable_shared_from_this<ResultRun> {
     if (answer.code == Errc::ok) {
       note(answer);
       if (!answer.exam && result.verdict != vigie::Verdict::negative && result.record.empty() &&
-          ports.archive && room::levels::compares_identities(ports.lookup.level()))
+          ports.archive)
         return search_archive(result);
     } else if (auto refused = refusal_of_result(answer.code, is_listed)) {
       if (!refusal) refusal = std::move(refused);

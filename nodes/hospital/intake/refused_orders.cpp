@@ -4,7 +4,6 @@
 #include <cstdint>
 #include <string_view>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "actors/core/room/rules/refused_orders.hpp"
 #include "actors/core/room/state/canonical.hpp"
 #include "messages/hl7/orders/action.hpp"
@@ -191,15 +190,6 @@ void RefusedOrders::queue(const MemoKey& key, std::optional<NoteRefusedOrder> en
 
 void RefusedOrders::flush() {
   if (pending_.empty() || unanswered_ > 0) return;
-  if (room::levels::keeps_memos(room_.lookup.level())) return compare_with_room();
-  using Found = std::vector<std::vector<Exam>>;
-  // The level is that of the last lookup, and there may have been none.
-  room_.lookup.find({}, posted<Found>(room_.inbox, [this](const Found&) {
-                      room::levels::keeps_memos(room_.lookup.level()) ? flush() : pending_.clear();
-                    }));
-}
-
-void RefusedOrders::compare_with_room() {
   std::vector<MemoKey> keys;
   for (const auto& [key, entry] : pending_) keys.push_back(key);
   const auto recalled = [this,

@@ -54,7 +54,6 @@ class RefusedOrders {
   void refused_text(const MessageFacts& message, const hl7::Refusal& refusal);
   void got_through(const MessageFacts& message);
   void queue(const MemoKey& key, std::optional<NoteRefusedOrder> entry);
-  void compare_with_room();
   void propose(const Changes::value_type& change);
 
   OrderRun::Ports room_;

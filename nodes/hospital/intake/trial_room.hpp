@@ -35,7 +35,6 @@ class TrialRoom : public Intake, public ExamLookup {
             std::function<void(std::vector<std::vector<Exam>>)> done) override;
   void recall(std::vector<MemoKey> keys, std::function<void(std::vector<Memo>)> done) override;
   void catch_up(std::function<void(Errc)> done) override { done(Errc::ok); }
-  Level level() const override { return room_.level(); }
 
   /// Notes for support, in the log too, what became of the message `id` (MSH-10).
   /// @param at As the hospital's clocks show it.

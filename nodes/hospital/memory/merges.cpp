@@ -2,7 +2,7 @@
 
 #include <algorithm>
 #include <string>
-#include <utility>
+#include <vector>
 
 #include "messages/hl7/syntax/message.hpp"
 #include "nodes/hospital/feed_map.hpp"
@@ -96,25 +96,6 @@ std::optional<Successor> successor_of(const MemoSet& memos, const hl7::Order& or
                    .age_class = static_cast<AgeClass>(memos.text(last)[0] - '0'),
                    .record = hl7::seal_or(now, {}),
                    .stay = stay_of(merged[0])};
-}
-
-void MergedPatients::recall(const std::vector<MemoKey>& keys, std::vector<Memo>& found) const {
-  for (const MemoKey& key : keys) {
-    if (key.kind != MemoKind::merge || std::ranges::contains(found, key, &Memo::key)) continue;
-    const auto at = std::ranges::find(memos_, key, &Memo::key);
-    if (at != memos_.end()) found.push_back(*at);
-  }
-}
-
-void MergedPatients::remember(const std::vector<hl7::Order>& message,
-                              const std::vector<Memo>& found) {
-  MemoSet memos(found);
-  for (const hl7::Order& order : message) remember_merge(memos, order);
-  for (Remember& changed : memos.changes()) {
-    std::erase_if(memos_, [&](const Memo& memo) { return memo.key == changed.key; });
-    memos_.push_back({changed.key, std::move(changed.payloads), std::move(changed.text)});
-    if (memos_.size() > memos_max) memos_.pop_front();
-  }
 }
 
 }  // namespace vigie::hospital

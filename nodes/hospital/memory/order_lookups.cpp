@@ -169,8 +169,7 @@ Batch OrderLookups::guard(std::size_t queries_count) const {
   }
   batch.found = room::fingerprint(results);
   for (const MemoKey& key : keys_) {
-    // It changes with every eviction, and a node below level 12 does not know its kind.
-    if (key.kind == MemoKind::lost_history) continue;
+    if (key.kind == MemoKind::lost_history) continue;  // it changes with every eviction
     const auto memo = std::ranges::find(memos_, key, &Memo::key);
     batch.memos.push_back({key, memo == memos_.end() ? LogIndex{} : memo->revision});
   }

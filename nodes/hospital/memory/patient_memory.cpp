@@ -5,7 +5,6 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "nodes/hospital/memory/early_cancellation.hpp"
 #include "nodes/hospital/memory/merges.hpp"
@@ -133,7 +132,6 @@ class MemoryStage {
       plan.steps.push_back(std::move(step));
     }
     add_memo_steps(after_.memos, orders_.order(0), plan);
-    if (!room::levels::protects_hazards(around_.level)) return;
     for (const EstablishmentId hospital : after_.memos.losses())
       plan.steps.push_back({lost_history(hospital), &orders_.order(0), true});
   }
@@ -195,11 +193,9 @@ class MemoryStage {
     after_.records_at(request).follow(message, around_.time);
     const ParsedRequest subject(request, {});
     learn(subject, facts_in(hl7::unsealed(message.request.sealed)), message);
-    if (room::levels::compares_identities(around_.level) &&
-        message.action == hl7::Action::amend_identity && hl7::ins_number(subject.payload).empty())
+    if (message.action == hl7::Action::amend_identity && hl7::ins_number(subject.payload).empty())
       after_.records_at(request).remember_names(subject.payload, message.time);
-    if (room::levels::finds_by_birth_date(around_.level) &&
-        !hl7::ins_number(subject.payload).empty())
+    if (!hl7::ins_number(subject.payload).empty())
       after_.records_at(request).add_aliases(without_stay(subject.payload), message.time,
                                              AliasUse::admission);
   }
@@ -255,8 +251,7 @@ class MemoryStage {
 
   /// The room finds an exam's studies and AI results by the numbers in its payload.
   std::string other_numbers(const ParsedRequest& one) {
-    if (one.is_in_doubt || !room::levels::compares_identities(around_.level))
-      return one.payload.former;
+    if (one.is_in_doubt) return one.payload.former;
     return after_.records_at(one.request).other_numbers(one.payload);
   }
 
@@ -356,7 +351,6 @@ std::variant<Plan, hl7::Refusal> plan_with_memory(const OrderLookups& lookups,
                                                   const Surroundings& around) {
   const std::vector<OrderCandidates> candidates = lookups.by_order();
   auto planned = plan(candidates, around);
-  if (!room::levels::keeps_memos(around.level)) return planned;
   const OrderMatches orders(candidates, around);
   const auto* refusal = std::get_if<hl7::Refusal>(&planned);
   if (!refusal) {

@@ -1,12 +1,12 @@
-// The last stage of planning, from level 10 on. It makes the way and the order in which facts
-// arrive irrelevant, for feeds and clients alike:
+// The last stage of planning. It makes the way and the order in which facts arrive irrelevant,
+// for feeds and clients alike:
 //
 //   1. What the message says of its patients is added to their records.
 //   2. A new request inherits what is known, and meets a cancellation that has overtaken it.
 //   3. The patient's open exams get what has become known through this message.
 //
-// What is known is the patient's record, laid over the facts of their exams in the room. Exams can
-// be older than level 10, and a patient without a number has only a record by name.
+// What is known is the patient's record, laid over the facts of their exams in the room. An exam
+// from below level 10 has left no record, and a patient without a number has only one by name.
 #pragma once
 
 #include <variant>

@@ -5,7 +5,6 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "messages/clinical/difference.hpp"
 #include "messages/hl7/orders/clinical_facts.hpp"
 #include "messages/types/exam_number.hpp"
@@ -58,7 +57,7 @@ ClosedComparison compare_with_match(const hl7::Order& order, const hl7::Match& f
   if (!found.candidates.empty() && may_mean_candidates(order))
     return compare_with_record(order, *found.candidates.front(), changes);
   if (!found.another) return {};
-  // Below level 11 the archive does not follow merges, so the patient may have another number.
+  // A record from below level 11 has missed later merges, so the patient may have another number.
   if (is_name_unchanged(hl7::unsealed(found.another->request.sealed).identity,
                         hl7::unsealed(order.request.sealed).identity)) {
     return compare_with_record(order, *found.another, changes);
@@ -129,7 +128,7 @@ bool plan_closed_exam(const OrderMatches& orders, std::size_t i, const OrderRequ
   const hl7::Order& order = orders.order(i);
   const Surroundings& around = orders.around();
   const Exam* exam = orders.exam(i);
-  if (!exam || !has_left(*exam) || !room::levels::assesses_changes(around.level)) return false;
+  if (!exam || !has_left(*exam)) return false;
   if (order.action == hl7::Action::submit || order.action == hl7::Action::cancel ||
       requests.submitted(i))
     return false;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "actors/core/room/state/canonical.hpp"
 #include "messages/clinical/difference.hpp"
 #include "messages/hl7/orders/action.hpp"
@@ -239,7 +238,7 @@ void ExamChanges::move_time(const hl7::Order& order, const Exam& exam, const std
   const hl7::Provenance before = hl7::provenance_of(known), after = hl7::provenance_of(now);
   const bool has_moved = before.senders != after.senders || before.former != after.former ||
                          known.imaging != now.imaging;
-  if (!has_moved || !room::levels::ignores_payload_trailer(around_.level)) return;
+  if (!has_moved) return;
   Request request = restated(exam, request_in(exam));
   request.sealed = sealed;
   amend(order, exam, std::move(request), {.is_identity = true, .is_optional = true});
@@ -249,7 +248,7 @@ void ExamChanges::move_time(const hl7::Order& order, const Exam& exam, const std
 /// person has paused.
 void ExamChanges::follow_hold(const hl7::Order& order, const Exam& exam, bool is_held) {
   const bool was_held = hl7::is_on_hold(hl7::unsealed(request_in(exam).sealed));
-  if (is_held == was_held || !room::levels::lets_hospital_hold(around_.level)) return;
+  if (is_held == was_held) return;
   if (is_held && exam.state != ExamState::held && !has_begun(exam)) {
     const std::string reason = stored_text(hl7::remark_item(hl7::Remark::held)) +
                                (order.reason.empty() ? "" : " : " + order.reason);

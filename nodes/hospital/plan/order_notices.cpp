@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "messages/hl7/orders/context_items.hpp"
 #include "messages/hl7/orders/unapplied.hpp"
 #include "messages/hl7/payload/sealed.hpp"
@@ -44,8 +43,7 @@ bool replaces_unknown_order(const OrderMatches& orders, std::size_t i) {
 
 bool is_closed_with_report(const Exam& exam, const Surroundings& around) {
   const auto record = std::ranges::find(around.archived, exam.id, &Exam::id);
-  return room::levels::keeps_memos(around.level) && record != around.archived.end() &&
-         !is_ended(*record) && !record->reports.empty();
+  return record != around.archived.end() && !is_ended(*record) && !record->reports.empty();
 }
 
 }  // namespace
@@ -186,8 +184,7 @@ Refused OrderNotices::acquisition(std::size_t i) {
   const hl7::Order& order = orders_.order(i);
   const Exam* exam = orders_.exam(i);
   const bool is_complete = order.action == hl7::Action::acquisition_complete;
-  if (exam && is_complete && was_not_to_be_done(*exam) &&
-      room::levels::knows_announced(around_.level)) {
+  if (exam && is_complete && was_not_to_be_done(*exam)) {
     if (order.can_be_request) return announce(i);
     Submit listed = requests_.performed_anyway(i, *exam);
     warn_of_ended_exam(order, *exam, listed.requests.front());
@@ -212,7 +209,6 @@ void OrderNotices::acquisition_started(std::size_t i) {
   const Exam* exam = orders_.exam(i);
   if (exam && is_unregulated(*exam)) {
     merge_notice(i, noted(order.request.sealed, hl7::remark_item(hl7::Remark::begun_early)));
-    if (!room::levels::awaits_end_of_scan(around_.level)) return;
   } else if (exam) {
     merge_notice(i, order.request.sealed);
   }

@@ -3,8 +3,7 @@
 // (Submit::seen, Amend::seen). If that has changed, the room refuses the command and the caller
 // plans again, so a race cannot erase an allergy.
 //
-// New requests are planned first, because other orders of the message may refer to them. Hazards
-// are shared last, on top of the changes that the message makes to each exam.
+// New requests are planned first, because other orders of the message may refer to them.
 #include "nodes/hospital/plan/order_plan.hpp"
 
 #include <algorithm>
@@ -14,7 +13,6 @@
 #include <variant>
 #include <vector>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "messages/hl7/orders/provenance.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/types/base/limits.hpp"
@@ -35,8 +33,7 @@ namespace {
 
 bool is_newer_version(const hl7::Order& order, const Exam& exam, const Surroundings& around) {
   const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
-  return room::levels::ignores_payload_trailer(around.level) &&
-         order.message_id != exam.message_id &&
+  return order.message_id != exam.message_id &&
          (!hl7::is_last_sender(order, known) ||
           hl7::is_older(known.order_time, order.time, around.time));
 }
@@ -69,7 +66,6 @@ class Planner {
   Refused submit_for_client(std::size_t i);
   Refused amend(std::size_t i);
   Refused update_patient(std::size_t i);
-  void share_hazards(std::size_t i);
 
   const Surroundings& around_;
   const OrderMatches& orders_;
@@ -100,10 +96,7 @@ std::variant<Plan, hl7::Refusal> Planner::run() {
       if (Refused refusal = plan_order(i)) return *std::move(refusal);
     }
   }
-  for (std::size_t i = 0; i < orders_.size(); ++i) {
-    if (!room::levels::keeps_memos(around_.level)) share_hazards(i);  // else apply_memory() does
-    warn_bypassed_exams(orders_, i, changes_);
-  }
+  for (std::size_t i = 0; i < orders_.size(); ++i) warn_bypassed_exams(orders_, i, changes_);
   const Submit& all_new = requests_.submit();
   std::size_t sealed_bytes = 0;
   for (const Request& request : all_new.requests) sealed_bytes += request.sealed.size();
@@ -216,7 +209,7 @@ Refused Planner::amend(std::size_t i) {
     submit(i, ExamFlag::other_patient);
   } else if (is_ended(*exam)) {
     changes_.leave(exam->id);
-  } else if (has_left(*exam) && room::levels::knows_announced(around_.level)) {
+  } else if (has_left(*exam)) {
     return notices_.announce(i);
   } else if (exam->state == ExamState::closed) {
     return refusal_of(Errc::wrong_state);
@@ -233,11 +226,6 @@ Refused Planner::update_patient(std::size_t i) {
   const OrderCandidates& candidates = orders_.candidates(i);
   const hl7::Order& order = *candidates.order;
   const bool is_identity = order.action == hl7::Action::amend_identity;
-  if (is_identity && !order.request.patient_key && candidates.exams.empty() &&
-      !room::levels::keeps_memos(around_.level)) {  // its INS found nothing
-    return hl7::Refusal{
-        hl7::ErrorCode::required_field, {"PID", 1, 3}, "Identifiant patient (IPP) absent"};
-  }
   for (const auto* list : {&candidates.exams, &candidates.renumbered}) {
     const bool is_current = list == &candidates.exams;
     for (Exam exam : *list) {
@@ -262,18 +250,6 @@ Refused Planner::update_patient(std::size_t i) {
     }
   }
   return {};
-}
-
-/// Allergies, implants and precautions are the patient's, whichever order brings them.
-void Planner::share_hazards(std::size_t i) {
-  const hl7::Order& order = orders_.order(i);
-  const std::string hazards = patient_hazards(order.request.sealed);
-  if (hazards.empty() || hl7::is_about_patient(order.action)) return;
-  for (const Exam* exam : other_open_exams(orders_.candidates(i), orders_.exam(i))) {
-    const auto& submitted = requests_.submit().requests;
-    if (std::ranges::contains(submitted, exam->request.key, &Request::key)) continue;
-    changes_.add_hazards(order, *exam, hazards);
-  }
 }
 
 }  // namespace

@@ -54,7 +54,6 @@ enum class OrderSource { feed, client };
 struct Surroundings {
   const Directory& directory;
   std::string_view federation;
-  Level level;  ///< of the room's rules
   /// An exam that was not found does not exist: a read barrier or the room confirms it.
   bool is_sure = false;
   /// The room has answered that the message's new orders differ from the versions that it has.

@@ -6,7 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/orders/match.hpp"
@@ -25,6 +24,15 @@ bool is_hazard(const hl7::ContextItem& item) {
   const bool has_code =
       item.code == "allergy" || item.code == "implant" || item.code == "precaution";
   return has_code && !hl7::is_emptied(item) && !is_side_warning(item);
+}
+
+/// A payload with only the allergies, implants and precautions of `sealed`; empty if it has none.
+std::string patient_hazards(const std::string& sealed) {
+  hl7::Sealed out;
+  out.context = hl7::unsealed(sealed).context;
+  std::erase_if(out.context, [](const hl7::ContextItem& item) { return !is_hazard(item); });
+  if (out.context.empty()) return {};
+  return hl7::seal_or(std::move(out), std::string());
 }
 
 /// Not about the procedure, nor a remark on what became of the order.
@@ -106,17 +114,15 @@ const Exam* OrderRequests::exam_with_name(std::size_t i) const {
 Request OrderRequests::request_of(std::size_t i, ExamFlag mark) const {
   const hl7::Order& order = orders_.order(i);
   const hl7::Match& found = orders_.match(i);
-  const bool may_mark = room::levels::knows_announced(orders_.around().level);
   Request request = order.request;
   request.key = key_for(i);
   if (found.another && hl7::is_under(request.key, hl7::key_of_patient(order))) {
     request.sealed = noted(request.sealed, two_patients_note(i));
-    request.flags = request.flags | ExamFlag::identity_provisional;
-    if (may_mark) request.flags = request.flags | mark | ExamFlag::reused_number;
+    request.flags = request.flags | ExamFlag::identity_provisional | mark | ExamFlag::reused_number;
   }
   if (!found.exam && orders_.candidates(i).successor) {
     const bool is_sure = follow_merge(*orders_.candidates(i).successor, request);
-    if (!is_sure && may_mark) request.flags = request.flags | ExamFlag::other_patient;
+    if (!is_sure) request.flags = request.flags | ExamFlag::other_patient;
   } else if (const Exam* named = found.exam ? nullptr : exam_with_name(i)) {
     request.sealed = of_patient(named->request.sealed, request.sealed);
   }
@@ -149,9 +155,6 @@ Request OrderRequests::new_request(std::size_t i, ExamFlag mark) const {
   const hl7::Order& order = orders_.order(i);
   Request request = request_of(i, mark);
   request.sealed = without_nulls(request.sealed);
-  if (!room::levels::ignores_payload_trailer(orders_.around().level)) {
-    request.sealed = without_times(request.sealed);
-  }
   for (std::size_t k = 0; k < orders_.size(); ++k) {
     const bool is_replaced = order.is_replacement && orders_.order(k).is_replaced;
     const bool is_revived = k == i && order.action == hl7::Action::amend;
@@ -159,11 +162,6 @@ Request OrderRequests::new_request(std::size_t i, ExamFlag mark) const {
       request.sealed = with_context_of(orders_.exam(k)->request.sealed, request.sealed,
                                        is_replaced ? "(demande remplacée)" : "(demande annulée)");
     }
-  }
-  if (room::levels::keeps_memos(orders_.around().level)) return request;  // see apply_memory()
-  // The room recognises the order of a closed exam only by its unchanged content.
-  if (const Exam* own = orders_.exam(i); !own || own->state != ExamState::closed) {
-    request.sealed = with_known_hazards(request.sealed, orders_.candidates(i), own, orders_.all());
   }
   return request;
 }
@@ -184,7 +182,6 @@ std::optional<Submit> OrderRequests::announcement(std::size_t i) const {
   if ((!is_cancel && !order.can_be_request) || around.unknown_status == Unknown::refuse) return {};
   const bool is_request =
       around.unknown_status == Unknown::request && !orders_.exam(i) && !is_cancel;
-  if (!is_request && !room::levels::knows_announced(around.level)) return {};
   Request request = new_request(i, ExamFlag::other_patient);
   request.images_complete = order.action == hl7::Action::acquisition_complete;
   if (!is_request) request.flags = request.flags | ExamFlag::announced;
@@ -222,43 +219,18 @@ const Request* OrderRequests::submitted(std::size_t i) const {
 }
 
 std::string with_known_hazards(std::string sealed, const OrderCandidates& candidates,
-                               const Exam* own, const std::vector<OrderCandidates>& message) {
-  for (const OrderCandidates& other : message) {
-    if (other.order == candidates.order) continue;
-    const std::string hazards = patient_hazards(other.order->request.sealed);
-    if (!hazards.empty() && compare_patients(candidates.order->request, other.order->request) ==
-                                identity::Match::same) {
-      sealed = with_safety_of(hazards, sealed);
-    }
-  }
-  for (const Exam* exam : other_open_exams(candidates, own)) {
-    const std::string hazards = patient_hazards(exam->request.sealed);
-    if (!hazards.empty()) sealed = with_safety_of(hazards, sealed);
-  }
-  return sealed;
-}
-
-std::string patient_hazards(const std::string& sealed) {
-  hl7::Sealed out;
-  out.context = hl7::unsealed(sealed).context;
-  std::erase_if(out.context, [](const hl7::ContextItem& item) { return !is_hazard(item); });
-  if (out.context.empty()) return {};
-  return hl7::seal_or(std::move(out), std::string());
-}
-
-std::vector<const Exam*> other_open_exams(const OrderCandidates& candidates, const Exam* own) {
+                               const Exam* own) {
   const Request& incoming = candidates.order->request;
   const bool is_own_patient = own && !hl7::has_name(hl7::unsealed(incoming.sealed).identity);
-  std::vector<const Exam*> out;
+  const Request& patient = is_own_patient ? own->request : incoming;
   for (const Exam& exam : candidates.exams) {
     const bool is_apart = hl7::is_over(exam.state) || exam.parent || (own && exam.id == own->id) ||
                           has(exam.flags, ExamFlag::other_patient);
-    if (!is_apart && compare_patients(is_own_patient ? own->request : incoming, exam.request) ==
-                         identity::Match::same) {
-      out.push_back(&exam);
-    }
+    if (is_apart || compare_patients(patient, exam.request) != identity::Match::same) continue;
+    const std::string hazards = patient_hazards(exam.request.sealed);
+    if (!hazards.empty()) sealed = with_safety_of(hazards, sealed);
   }
-  return out;
+  return sealed;
 }
 
 }  // namespace vigie::hospital

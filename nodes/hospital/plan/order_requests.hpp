@@ -20,14 +20,13 @@ class OrderRequests {
   /// The order's request, under a key that no other patient's open exam has.
   /// @param mark Added to its flags if another patient's exam has the order's number.
   Request request_of(std::size_t i, ExamFlag mark) const;
-  /// request_of(), with the context of the order that it replaces or revives, and below level 10
-  /// with the patient's known hazards.
+  /// request_of(), with the context of the order that it replaces or revives.
   Request new_request(std::size_t i, ExamFlag mark) const;
   /// A note for the regulator that names both patients with the order's number.
   hl7::ContextItem two_patients_note(std::size_t i) const;
 
   /// Lists an exam that was reported but never ordered, for a regulator to take up. Nothing if the
-  /// feed's settings or the room's level do not allow that.
+  /// feed's settings do not allow that.
   std::optional<Submit> announcement(std::size_t i) const;
   /// Lists an exam that was performed although it was cancelled, from the data of the cancelled
   /// one.
@@ -50,18 +49,10 @@ class OrderRequests {
   const hl7::Order* first_submitted_ = nullptr;
 };
 
-// Clinical context that goes from one order of a patient to another where there are no memos.
-
-/// `sealed`, of a new request, with the hazards that the patient's open exams and the other orders
-/// of the message have.
-std::string with_known_hazards(std::string sealed, const OrderCandidates& candidates,
-                               const Exam* own, const std::vector<OrderCandidates>& message);
-
-/// A payload with only the allergies, implants and precautions of `sealed`; empty if it has none.
-std::string patient_hazards(const std::string& sealed);
-
-/// The other open exams of the order's patient at its hospital.
+/// `sealed`, of a new request, with the hazards of its patient's other open exams. For a local
+/// room, whose lookups do not find the shared exams.
 /// @param own The exam that the order is about; may be null.
-std::vector<const Exam*> other_open_exams(const OrderCandidates& candidates, const Exam* own);
+std::string with_known_hazards(std::string sealed, const OrderCandidates& candidates,
+                               const Exam* own);
 
 }  // namespace vigie::hospital

@@ -4,7 +4,6 @@
 #include <string>
 #include <utility>
 
-#include "actors/core/room/rules/levels.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/identity.hpp"
 #include "messages/hl7/orders/match.hpp"
@@ -248,17 +247,15 @@ class PatientUpdate {
   /// The exam is now another person's, and its report is in the first one's record.
   void flag_sent_report() {
     if (exam_.reports.empty()) return;
-    const bool is_withdrawn = room::levels::delivers_every_message(around_.level) && leaves_ &&
-                              std::ranges::any_of(exam_.deliveries, &Delivery::has_report);
+    const bool is_withdrawn =
+        leaves_ && std::ranges::any_of(exam_.deliveries, &Delivery::has_report);
     const auto remedy =
         hl7::remark_item(is_withdrawn ? hl7::Remark::will_withdraw : hl7::Remark::cannot_withdraw);
     request_.sealed = noted(
         request_.sealed, hl7::remark_item(hl7::Remark::misfiled, patient_in(exam_.request.sealed),
                                           chart_number(patient_of(known_)),
                                           patient_in(order_.request.sealed), remedy));
-    if (room::levels::doubts_identity_on_change(around_.level)) {
-      request_.flags = request_.flags | ExamFlag::other_patient;
-    }
+    request_.flags = request_.flags | ExamFlag::other_patient;
   }
 
   /// The message's clinical context may be another person's, so it is shown under their name.
@@ -272,11 +269,10 @@ class PatientUpdate {
     for (const hl7::ContextItem& item : record_.context) {
       if (!hl7::is_emptied(item)) incoming.context.push_back(hl7::under_name("other", name, item));
     }
-    const bool is_news = !std::ranges::contains(known_.context, incoming.context.front());
-    if (is_news && room::levels::doubts_identity_on_change(around_.level)) {
+    if (!std::ranges::contains(known_.context, incoming.context.front())) {
       request_.flags = request_.flags | ExamFlag::other_patient;
+      known_.proposed = proposal();
     }
-    if (is_news) known_.proposed = proposal();
     return with(std::move(incoming));
   }
 

@@ -48,7 +48,6 @@ class Hospital final : public Intake, public ExamLookup, public hospital::Archiv
     const auto directory =
         fixed_directory ? fixed_directory : std::make_shared<Directory>(night.room.directory());
     hospital::OrderRun::Context context{directory, "test", true, unknown_status};
-    context.merges = &merges;
     context.feed = "timone-ris";  // the recipient in the directory
     told.clear();
     std::optional<hospital::Verdict> verdict;
@@ -131,7 +130,6 @@ class Hospital final : public Intake, public ExamLookup, public hospital::Archiv
     ++barriers;
     done(Errc::ok);
   }
-  Level level() const override { return night.room.level(); }
 
   std::vector<Exam> exams() const {
     std::vector<Exam> all;
@@ -146,9 +144,8 @@ class Hospital final : public Intake, public ExamLookup, public hospital::Archiv
 
   Night night;
   hl7::Feed feed;
-  std::shared_ptr<Directory> fixed_directory;  ///< spares each message a copy of the room's
-  std::string sent_at = "20260314210000";      ///< MSH-7 of what is sent next
-  hospital::MergedPatients merges;
+  std::shared_ptr<Directory> fixed_directory;       ///< spares each message a copy of the room's
+  std::string sent_at = "20260314210000";           ///< MSH-7 of what is sent next
   std::function<Errc(const Command&)> refusal_for;  ///< answers in the room's place, unless ok
   int barriers = 0;
   bool behind = false;              ///< the door's node has not applied anything yet, at one look

@@ -34,7 +34,6 @@ struct SecondRoom final : LocalRoomPort {
     done(room::recall(room.night.room.state(), keys, &shared.night.room.state()));
   }
   void catch_up(std::function<void(Errc)> done) override { done(Errc::ok); }
-  Level level() const override { return room.level(); }
   void stored_reports(std::function<void(std::vector<FileReport>)> done) override { done({}); }
   void take_over(ExamId id, std::function<void(const Answer&)> done) override {
     const Exam exam = room::look_up(shared.night.room.state(), {{{id, {}}, {}}}).at(0).at(0);

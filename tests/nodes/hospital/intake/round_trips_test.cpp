@@ -46,17 +46,23 @@ TEST(RoundTrips, ANodeThatLagsRetriesAndCreatesNoSecondExam) {
   EXPECT_TRUE(shows(h.exams()[0], {}, "Iode"));
 }
 
+TEST(RoundTrips, ANodeThatMissesTheSignatureDoesNotWarnOfTheDischarge) {
+  for (const bool is_signed : {false, true}) {
+    Hospital h;
+    h.order(lea + orc("NW", "A1"));
+    bring_to(h, ExamState::reading);
+    const ExamId exam = h.exams().at(0).id;
+    if (is_signed) h.meanwhile = [&] { h.night.read(room::test::p_anne).sign(exam, exam.value); };
+    EXPECT_TRUE(is_taken(h.send("ADT^A03", lea)));
+    EXPECT_EQ(shows(h.exams()[0], "stay", "sorti"), !is_signed);
+    EXPECT_TRUE(shows(h.exams()[0], {}, "sorti"));
+  }
+}
+
 TEST(RoundTrips, AnOrderIsCalledUnknownOnlyAfterABarrier) {
   Hospital h;
   EXPECT_EQ(cost_of(h, orc("XO", "A1")), (Cost{0, 1}));
   EXPECT_EQ(cost_of(h, lea + orc("CA", "A1")), (Cost{1, 0})) << "the entry that remembers it";
-}
-
-TEST(RoundTrips, BelowLevelNineCommandsGoOneByOne) {
-  Hospital h(Level{8});
-  h.order(lea + orc("NW", "A1"));
-  EXPECT_EQ(cost_of(h, lea + orc("CA", "A1") + orc("NW", "A2")), (Cost{2, 0}));
-  EXPECT_EQ(cost_of(h, lea + orc("XO", "A3")), (Cost{1, 1}));
 }
 
 }  // namespace

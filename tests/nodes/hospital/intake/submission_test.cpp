@@ -70,7 +70,7 @@ struct OrderClient {
 };
 
 TEST(ClientOrders, NoFailedLookupOrRaceErasesAnAllergy) {
-  for (const Level level : {Level{8}, level_max}) {
+  for (const Level level : {level_min, level_max}) {
     for (int failing = 0; failing <= 5; ++failing) {
       for (int race_at = -1; race_at <= 2; ++race_at) {
         SCOPED_TRACE(testing::Message() << level.value << ' ' << failing << ' ' << race_at);

@@ -129,7 +129,6 @@ TEST(Identification, OnlyTheIdentityThatWasShownCanBeConfirmed) {
   h.send("ADT^A40", staying(pid("3003", "Zoé"), "S1", "V1") + retires_zero);
   EXPECT_EQ(answer_identity(h, true), Errc::wrong_state);
   EXPECT_EQ(Hospital::patient_of(h.exams()[0]), "Zoé");
-  EXPECT_FALSE(check_level(CloseTask{{1}, TaskKind::identity, "appel", 0, true}, Level{11}));
 }
 
 TEST(Identification, ADuplicateRecordSharesItsHazardsButAPlaceholderDoesNot) {

@@ -639,14 +639,5 @@ TEST(Memory, ADoubtfulEarlyCancellationGoesToTheRegulatorAndEndsNoExam) {
   }
 }
 
-TEST(Memory, AtLevelNineTheListenerKeepsMergesAndOpenExamsShareHazards) {
-  Hospital h(Level{9});
-  h.send("ADT^A40", lea + "MRG|900^^^TIMONE^PI\r");
-  h.order(pid("900", "Léa") + orc("NW", "A") + iodine_shock);
-  h.order(lea + orc("NW", "B"));
-  EXPECT_EQ(hazards_on(h, "B"), "allergy");
-  EXPECT_EQ(h.night.room.state().memos().size(), 0u);
-}
-
 }  // namespace
 }  // namespace vigie::orders

@@ -73,13 +73,6 @@ TEST(ChartChanges, AnUnreadableOrAlteredRecordIsListedForTheRegulators) {
   }
 }
 
-TEST(ChartChanges, BelowLevelElevenAClosedExamStaysClosed) {
-  Hospital h(Level{10});
-  report_and_wait(h, 13_h);
-  EXPECT_TRUE(is_taken(change_number(h, "A40")));
-  EXPECT_TRUE(h.exams().empty());
-}
-
 const std::string as_ins = "^^^INS&1.2.250.1.213.1.4.8&ISO^INS",
                   old_ins = "280021111111111" + as_ins, new_ins = "280022222222222" + as_ins,
                   old_ipp = "1001^^^TIMONE^PI", new_ipp = "3003^^^TIMONE^PI",
@@ -220,12 +213,6 @@ TEST(ChartChanges, AnExamWithOnlyAnInsFollowsItsReplacementAndBack) {
     EXPECT_EQ(h.exams().at(0).state, ExamState::validated);
     EXPECT_TRUE(h.exams()[0].tasks.empty());
   }
-}
-
-TEST(ChartChanges, BelowLevelElevenPidNeedsAPatientNumber) {
-  Hospital h(Level{10});
-  h.order(in_account(lea) + orc("NW", "A1"));
-  EXPECT_FALSE(is_taken(change_chart(h, "A44", old_ipp, chart(new_ins))));
 }
 
 TEST(PartialMessage, TheExamsThatItChangedGetATask) {

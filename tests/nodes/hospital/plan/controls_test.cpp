@@ -72,13 +72,5 @@ TEST(Controls, AHospitalNeitherStopsAReadingNorEndsARegulatorsHold) {
   EXPECT_EQ(h.exams()[0].state, ExamState::held);
 }
 
-TEST(Controls, BelowLevel9AHoldIsOnlyShown) {
-  Hospital h(Level{8});
-  h.order(lea + orc("NW", "A1"));
-  EXPECT_TRUE(is_taken(h.order(lea + orc("HD", "A1"))));
-  EXPECT_EQ(h.exams()[0].state, ExamState::requested);
-  EXPECT_EQ(context_of(h.exams()[0], "hold"), "demande mise en attente par l'hôpital");
-}
-
 }  // namespace
 }  // namespace vigie::orders

@@ -70,7 +70,6 @@ TEST(Following, AnOrderUnderAMergedNumberIsTheSurvivors) {
     if (had_exam) h.order(unknown + orc("NW", "A1"));
     h.send("ADT^A40", patient_with("|47|", "INCONNU^Y") + "MRG|41\r");
     h.send("ADT^A40", patient_with("|52|", "PERRIN^Luc") + "MRG|47\r");
-    if (had_exam) h.merges = {};  // the order comes by another node
     h.order(unknown + orc("NW", "A2"));
     EXPECT_EQ(stored(h.order(unknown + orc("NW", "A2"))), hl7::Stored::duplicate);
     EXPECT_EQ(Hospital::patient_of(h.exams().back()), "Luc");

@@ -8,7 +8,7 @@ namespace vigie::orders {
 namespace {
 
 TEST(Patients, ANumberUsedAgainIsAnExamOfItsOwn) {
-  for (const Level level : {Level{1}, level_max}) {
+  for (const Level level : {level_min, level_max}) {
     Hospital h(level);
     EXPECT_EQ(stored(h.order(lea + orc("NW", "N1"))), hl7::Stored::replicated);
     EXPECT_EQ(stored(h.order(noe + orc("NW", "N1", "", "RX^Poignet^L"))), hl7::Stored::replicated);

@@ -85,6 +85,31 @@ TEST_F(Results, ACreatinineThatDoublesWithinItsLimitIsRead) {
   EXPECT_TRUE(is_unacked());
 }
 
+TEST_F(Results, MeasurementsThatArriveInAnyOrderRaiseNoWarning) {
+  std::string times[] = {"1900", "2000", "2050"};
+  do {
+    SCOPED_TRACE(times[0] + ' ' + times[1] + ' ' + times[2]);
+    h.emplace().at("1800").order(lea + orc("NW", "A1"));
+    for (const std::string& time : times) {
+      h->at(time);
+      send("OBX|1|NM|2160-0||390|umol/L||||||||20260314" + time);
+    }
+    EXPECT_EQ(shown(exam(), "outdated"), "");
+    EXPECT_TRUE(shows(exam(), "creatinine", "20:50")) << shown(exam());
+  } while (std::ranges::next_permutation(times).found);
+}
+
+TEST_F(Results, ALateMessageDoesNotUndoTheCorrectionOfAMeasurement) {
+  h.emplace().at("1800").order(lea + orc("NW", "A1"));
+  const std::string observed = "|umol/L||||||||202603142000";
+  h->at("2050");
+  send("OBX|1|NM|2160-0||390" + observed);
+  h->at("2010");
+  send("OBX|1|NM|2160-0||71" + observed);
+  EXPECT_TRUE(shows(exam(), "creatinine", "390")) << shown(exam());
+  EXPECT_TRUE(shows(exam(), "outdated", "71")) << shown(exam());
+}
+
 TEST_F(Results, ALaboratoryReportIsReadUnlessItComesWithValuesOrRoutingFlags) {
   const std::string report = "OBX|1|ED|B^Compte rendu de biologie||^application^pdf^Base64^QUJD";
   for (const auto& [rest, is_read] : {std::pair{"", true},
