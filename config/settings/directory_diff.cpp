@@ -12,6 +12,7 @@
 #include "config/settings/directory_file.hpp"
 #include "messages/types/node/identities.hpp"
 #include "messages/types/node/site_change.hpp"
+#include "messages/types/protocol/wire.hpp"
 
 namespace vigie::settings {
 namespace {
@@ -216,12 +217,14 @@ void write_kind(const DirectoryDiff& diff, const std::string& kind, std::string&
 
 }  // namespace
 
-Result<DirectoryDiff> diff_directory(const Directory& now, const Directory& wanted, Level level,
-                                     UtcTime at) {
+Result<DirectoryDiff> diff_directory(const Directory& now, const Directory& wanted,
+                                     std::optional<UtcTime> at) {
   auto taken = replace_directory(now, wanted);
   if (!taken) return taken.error();
   if (const auto fine = taken->normalise(); !fine) return fine.error();
-  if (const auto kept = keep_history(now, *taken, level, at); !kept) return kept.error();
+  if (at) {
+    if (const auto kept = keep_history(now, *taken, level_min, *at); !kept) return kept.error();
+  }
   try {
     const std::string before = write_directory(now), after = write_directory(*taken);
     const toml::table was = toml::parse(without_common(before, after));

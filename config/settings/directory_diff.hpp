@@ -3,6 +3,7 @@
 // not count.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -32,9 +33,9 @@ struct DirectoryDiff {
 /// @param now Normalised. @param wanted As an administrator would apply it in its place.
 /// @return In the order of a file's tables. Agreements of one name are numbered: "ct", "ct (2)".
 /// @errors Errc::bad_value: why the federation would refuse `wanted`, by replace_directory().
-/// @param level, at For keep_history(). Without them, the two directories are compared as they are.
+/// @param at For keep_history(). Without it, the two directories are compared as they are.
 Result<DirectoryDiff> diff_directory(const Directory& now, const Directory& wanted,
-                                     Level level = {}, UtcTime at = {});
+                                     std::optional<UtcTime> at = {});
 
 /// A line for each item: `+ person 501 Anna`, `- key 7`, `~ agreement ct: regulation required ->
 /// none`, by kind; empty when nothing changes.

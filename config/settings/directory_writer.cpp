@@ -231,7 +231,6 @@ void write_roster(TomlWriter& out, const Directory& d) {
 void write_rules(TomlWriter& out, const Rules& rules) {
   out.header("rules");
   for (const RuleTime& time : rule_times) out.text(time.key, duration_text(rules.*time.member));
-  // Left out where unset, so that the previous release can read the file.
   if (rules.need_to_know) out.boolean("need_to_know", true);
   if (rules.keep_closed) out.number("keep_closed", rules.keep_closed, "days");
   if (rules.second_factor) out.boolean("second_factor", true);

@@ -32,7 +32,6 @@ void write_identity(TomlWriter& out, const SiteSettings& site) {
   out.text("http_listen", text_of(site.http_listen), "/metrics, /healthz, /readyz");
   if (site.ready_listen) out.text("ready_listen", text_of(*site.ready_listen));
   out.text("log_level", site.log_level);
-  // Left out by default, because earlier releases refuse the key.
   if (site.log_format != "text") out.text("log_format", site.log_format);
 }
 
@@ -46,7 +45,6 @@ void write_timing(TomlWriter& out, const SiteSettings& site) {
   out.text("election_min", duration_text(site.timing.election_min));
   out.text("election_max", duration_text(site.timing.election_max));
   out.text("site_unreachable_after", duration_text(site.timing.site_unreachable_after));
-  // Left out by default, because earlier releases refuse the keys.
   if (site.timing.work_alone_after != usual.work_alone_after) {
     out.text("work_alone_after", duration_text(site.timing.work_alone_after));
   }
@@ -65,7 +63,6 @@ void write_limits(TomlWriter& out, const SiteLimits& limits) {
   out.number("actor_threads", limits.actor_threads).number("http_threads", limits.http_threads);
 }
 
-/// Left out by default, because earlier releases refuse the table.
 void write_audit(TomlWriter& out, const AuditSettings& audit) {
   if (audit == AuditSettings{}) return;
   out.header("audit");
@@ -107,7 +104,6 @@ void write_dialect(TomlWriter& out, const FeedSettings& feed) {
   out.boolean("preliminary", feed.preliminary).boolean("sections", feed.sections);
   out.text("addendum", feed.addendum == FeedAddendum::whole ? "whole" : "append");
   out.boolean("cda", feed.cda);
-  // Left out by default, because earlier releases refuse the key.
   if (feed.cda_format == FeedCdaFormat::pdf) out.text("cda_format", "pdf");
   out.text("protocol_ack", feed.protocol_ack == FeedProtocolAck::none ? "none" : "client");
   out.text("refusal", feed.refusal == FeedRefusal::message ? "message" : "ae");

@@ -319,14 +319,17 @@ std::string summary_of(const PageRequest& request) {
 std::string to_json(const PageRequest& request) {
   Json exams = Json::array();
   for (const ExamId exam : request.exams) exams.push_back(exam.value);
-  Json json{{"verify", request.verifies},  {"exams", exams},
-            {"order", request.order},      {"person", request.person.value},
-            {"from", request.from.value},  {"until", request.until.value},
-            {"file", request.cursor.file}, {"offset", request.cursor.offset}};
-  // Nodes of earlier releases refuse these members.
-  if (request.hospital) json["hospital"] = request.hospital.value;
-  if (request.with_reason) json["with_reason"] = true;
-  if (request.newest_first) json["newest_first"] = true;
+  const Json json{{"verify", request.verifies},
+                  {"exams", exams},
+                  {"order", request.order},
+                  {"person", request.person.value},
+                  {"from", request.from.value},
+                  {"until", request.until.value},
+                  {"file", request.cursor.file},
+                  {"offset", request.cursor.offset},
+                  {"hospital", request.hospital.value},
+                  {"with_reason", request.with_reason},
+                  {"newest_first", request.newest_first}};
   return replies::json_text(json);
 }
 

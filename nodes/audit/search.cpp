@@ -55,7 +55,7 @@ bool Search::resume(Pass& pass, const std::string& text) {
   return true;
 }
 
-/// "[n]LISTING[_BY-ORDER_EXAMS]", where n is for newest first. Release 0.3.0 wrote only LISTING.
+/// "[n]LISTING[_BY-ORDER_EXAMS]", where n is for newest first.
 std::string Search::bookmark() const {
   std::string text = (is_newest_first() ? "n" : "") + text_of(listing_);
   if (filters_.order.empty()) return text;
@@ -176,11 +176,6 @@ std::optional<Error> Search::error(SiteId site) const {
   if (const auto at = failures_.find(site); at != failures_.end()) return at->second;
   if (!damaged_.contains(site)) return std::nullopt;
   return Error{Errc::corrupt, "some of its lines are damaged: run `vigie audit verify`"};
-}
-
-bool Search::needs_oldest_first() const {
-  const auto is_refusal = [](const auto& one) { return one.second.code == Errc::bad_value; };
-  return is_newest_first() && std::ranges::any_of(failures_, is_refusal);
 }
 
 }  // namespace vigie::audit

@@ -50,8 +50,6 @@ class Search {
   std::optional<Error> error(SiteId site) const;
   /// The order has more exams than a request can name.
   bool is_too_broad() const { return is_too_broad_; }
-  /// A node of release 0.3.0 or earlier has refused to read backwards.
-  bool needs_oldest_first() const;
 
  private:
   struct Position {

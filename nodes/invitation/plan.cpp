@@ -197,11 +197,7 @@ std::string link_path(const PublicKey& secret, const std::string& name) {
 
 }  // namespace
 
-Result<Plan> plan(const Directory& directory, Level level, const Invitee& invitee, UtcTime now) {
-  if (level < Level{10}) {
-    return Error{Errc::level_too_low,
-                 "invitations need level 10: upgrade every node, then run `vigie level 10`"};
-  }
+Result<Plan> plan(const Directory& directory, const Invitee& invitee, UtcTime now) {
   const auto person = person_of(directory, invitee, now);
   if (!person) return person.error();
   const PublicKey secret = link::make_key_pair().public_key;

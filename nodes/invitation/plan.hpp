@@ -29,7 +29,7 @@ struct Plan {
 };
 
 /// Adds the person if they are new, and revokes their earlier invitations.
-/// @errors level_too_low; bad_value, with a text that names the field.
-Result<Plan> plan(const Directory& directory, Level level, const Invitee& invitee, UtcTime now);
+/// @errors bad_value, with a text that names the field.
+Result<Plan> plan(const Directory& directory, const Invitee& invitee, UtcTime now);
 
 }  // namespace vigie::invitation

@@ -52,7 +52,6 @@ Worklists worklists_in(const replies::GatewayList& reply, const Directory& direc
   for (const Establishment& place : directory.establishments) {
     if (place.images_from_pacs && (!only || only == place.id)) {
       lists.hospitals[place.name].is_enabled = true;
-      lists.hospitals[place.name].takes_unknown_hospital = reply.level >= Level{11};
     }
   }
   for (const replies::GatewayStudy& row : reply.studies) {
@@ -97,9 +96,6 @@ void add_awaiting_images(const Worklists& shared, Worklists& local) {
 }
 
 std::string refusal_text(Errc code) {
-  if (code == Errc::unknown_command || code == Errc::level_too_low) {
-    return "the gateway needs every node at level 9 or above: see `vigie level`";
-  }
   if (code == Errc::unauthorised) return "the key's person must have the role gateway";
   return std::string(errc_info(code).text);
 }
@@ -194,11 +190,6 @@ bool RoomLink::take_directory_part(const std::string& json) {
 bool RoomLink::take_studies(const std::string& json) {
   const auto reply = parse_lists(json);
   if (!reply) return false;
-  level_ = reply->level;
-  if (reply->level < Level{9}) {
-    log_problem("worklist_refused", refusal_text(Errc::level_too_low));
-    return true;
-  }
   shared_ = worklists_in(*reply, *directory_, client_->welcome().person);
   // A centre without a leader replies from its old state, and could commit no note.
   if (client_->news().has_leader) worklists_ = shared_;
@@ -232,7 +223,7 @@ void RoomLink::send(std::uint64_t room, const std::string& hospital, const imagi
 }
 
 void RoomLink::report(const replies::FaultReport& health) {
-  if (level_ < Level{11} || std::exchange(is_reporting_, true)) return;
+  if (!shared_ || std::exchange(is_reporting_, true)) return;
   client_->query(QueryKind::fault, replies::json_text(health),
                  [this](const QueryReply&) { is_reporting_ = false; });
 }

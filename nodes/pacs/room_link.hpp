@@ -37,7 +37,7 @@ class RoomLink {
   /// @param room That Worklists' room.
   void send(std::uint64_t room, const std::string& hospital, const imaging::StudyNote& note,
             client::Done done);
-  /// Does nothing below level 11, or while the last report is unanswered.
+  /// Does nothing before the first worklists, or while the last report is unanswered.
   void report(const replies::FaultReport& health);
   /// The local room that takes new work; 0: the shared room does.
   std::uint64_t active_room() const;
@@ -56,7 +56,6 @@ class RoomLink {
   client::Session* session_ = nullptr;
   Millis interval_;
   bool is_asking_ = false, is_reporting_ = false;
-  Level level_;
   BootTime directory_due_, worklists_due_;
   client::DirectoryParts parts_;
   std::string directory_content_;

@@ -15,7 +15,6 @@ from .wide_area import HOST, WideArea
 
 OPS = Path(__file__).resolve().parent.parent
 TIMEOUT = 240  # seconds; only a hang reaches it
-LEVEL = 9  # from which a centre can work alone
 
 
 def shorten_timers(nodes: Federation, site: str, seconds: int) -> None:
@@ -88,8 +87,7 @@ class Cuttable(Federation):
         for site in sites or self.sites:
             self.spawn(site)
         for site in sites or self.sites:
-            wait_until(f"{site} to be in service at level {LEVEL}",
-                       lambda: self.is_ready(site) and self.own_status(site)["level"] >= LEVEL, TIMEOUT,
+            wait_until(f"{site} to be in service", lambda: self.is_ready(site), TIMEOUT,
                        self.log_file(site), 0.2)
 
     def listen(self) -> None:

@@ -40,10 +40,6 @@ void merge_departure(const TableRow& row, const Person* known, const ImportOptio
                             "cette personne n'est pas dans l'annuaire : aucun accès n'est retiré"});
   }
   if (!known || known->is_retired()) return void(++plan.unchanged);
-  if (!options.is_offline && options.level < Level{10}) {
-    return row.refuse(Column::left, "a departure needs level 10; see `vigie level`",
-                      "un départ demande le niveau 10 ; voyez `vigie level`");
-  }
   const auto vacant = std::ranges::count_if(directory.roster, [&](const Shift& shift) {
     return shift.person == known->id && shift.until > options.now;
   });

@@ -11,6 +11,7 @@
 #include "messages/types/node/identities.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/node/new_id.hpp"
+#include "messages/types/protocol/wire.hpp"
 #include "nodes/office/tables/layout/file_reading.hpp"
 #include "nodes/office/tables/merging.hpp"
 #include "nodes/office/tables/review/roster_review.hpp"
@@ -120,9 +121,9 @@ void check_whole(const Directory& before, Directory& after, const ImportOptions&
     return refuse(
         {text_of(sorted.error(), Language::english), text_of(sorted.error(), Language::french)});
   }
-  if (options.subject == Subject::directory) {
+  if (options.subject == Subject::directory && !options.is_offline) {
     Directory trial = after;
-    if (const auto kept = keep_history(before, trial, options.level, options.now); !kept) {
+    if (const auto kept = keep_history(before, trial, level_min, options.now); !kept) {
       refuse({text_of(kept.error(), Language::english), text_of(kept.error(), Language::french)});
     }
   }
@@ -134,11 +135,6 @@ void check_whole(const Directory& before, Directory& after, const ImportOptions&
   if (has_administrator(before, options.now) && !has_administrator(after, options.now)) {
     refuse({"no administrator would have a key that stays valid",
             "plus aucun administrateur n'aurait de clé qui reste valide"});
-  }
-  if (options.level < Level{9} && (options.subject == Subject::roster || needs_level_9(after))) {
-    refuse({"this import needs level 9: upgrade every centre, then see `vigie level`",
-            "cet import demande le niveau 9 : mettez tous les centres à jour, puis voyez `vigie "
-            "level`"});
   }
 }
 
@@ -200,7 +196,7 @@ ImportPlan plan_import(const Directory& directory, const std::vector<ImportFile>
   }
   if (findings.problems.empty() && plan.has_effect()) {
     ++plan.directory.version;
-    if (options.room_drops_shifts()) expire_shifts(directory, options.now, plan, findings);
+    if (!options.is_offline) expire_shifts(directory, options.now, plan, findings);
     check_whole(directory, plan.directory, options, findings);
   }
   if (!findings.problems.empty()) plan.blocks = std::exchange(plan, {}).blocks;

@@ -65,7 +65,7 @@ class ShiftMerger {
     if (plan_.removals_to_confirm == 0) warn_of_survivors(periods);  // it advises removing more
     warn_of_other_centres();
     warn_of_interruptions();
-    if (!options_.room_drops_shifts()) make_room();
+    if (options_.is_offline) make_room();
     list_changes();
     d_.roster.assign(roster_.begin(), roster_.end());
     std::ranges::stable_sort(d_.roster, {}, &Shift::from);
@@ -264,7 +264,7 @@ class ShiftMerger {
     }
   }
 
-  /// For a file, or a room below level 12: a full roster loses its oldest finished shifts.
+  /// In a directory file, a full roster loses its oldest finished shifts.
   void make_room() {
     std::size_t dropped = 0;
     for (const Shift& shift : d_.roster) {

@@ -47,7 +47,6 @@ struct Worklist {
   bool is_enabled = false;
   std::vector<WantedExam> exams;
   std::map<std::string, Record> records;  ///< by study UID
-  bool takes_unknown_hospital = true;     ///< from level 11 on
 };
 
 /// The positions in Policy::hospitals that a study's row or its series name. A PACS may fill the

@@ -224,7 +224,6 @@ void Tracker::end_count_if_listed(Followed& study, BootTime now) {
   study.is_listing = contents.next_query({}).has_value();
   if (study.is_listing) return;
   study.failures.reset();
-  study.images_by_rows = contents.images_by_rows();
   if (contents.is_current()) study.listed_at = now;
   // Growth would go unseen, so the study never becomes quiet, and the room asks a regulator.
   if (contents.is_cut() && !total_of(study.watch.rows())) study.watch.on_failure();

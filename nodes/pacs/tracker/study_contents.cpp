@@ -5,7 +5,6 @@
 #include <tuple>
 #include <utility>
 
-#include "messages/hl7/terms/codes.hpp"
 #include "messages/types/exam.hpp"
 #include "nodes/pacs/tracker/series_names.hpp"
 
@@ -153,29 +152,6 @@ ImageCount StudyContents::count(std::uint32_t total) const {
 
 bool StudyContents::is_cut() const {
   return lacks_series_ || std::ranges::any_of(series_, [](auto& one) { return one.second.is_cut; });
-}
-
-std::uint32_t StudyContents::images_by_rows() const {
-  constexpr std::string_view words[] = {"LOCALIZER", "LOCALISER", "SCOUT",  "TOPOGRAM",
-                                        "SURVIEW",   "SCANOGRAM", "SURVEY", "REPERAGE"};
-  std::uint32_t images = 0;
-  for (const auto& entry : series_) {
-    const SeriesRow& row = entry.second.row;
-    const InstanceRow instance = instance_in(row);
-    const std::string name = hl7::capitals(row.description);
-    const bool is_localizer =
-        (row.image_type.empty() && row.instances <= untyped_localizer_max) ||
-        std::ranges::any_of(words, [&](auto word) { return name.contains(word); });
-    const bool is_counted = is_picture(row, instance, counts_captures_) &&
-                            !has_type(instance, "LOCALIZER") &&
-                            (!is_localizer || (row.modality != "CT" && row.modality != "MR"));
-    if (is_counted && row.instances) {
-      images += *row.instances;
-    } else if (entry.second.count.images > 0) {
-      return 0;
-    }
-  }
-  return images;
 }
 
 std::int64_t StudyContents::relisting_rows() const {

@@ -50,9 +50,6 @@ class StudyContents {
   const std::map<std::string, Series>& series() const { return series_; }
   /// @param total The study row's number of instances; 0 if it has none.
   ImageCount count(std::uint32_t total) const;
-  /// As a gateway of level 9 counts: files instead of frames, and each series by its row.
-  /// 0 if that misses a series of images.
-  std::uint32_t images_by_rows() const;
   /// False if the count relies on an earlier listing of a series without a count.
   bool is_current() const { return is_current_; }
   /// The count relies on a list that the PACS has cut short.

@@ -64,7 +64,7 @@ void Tracker::index_demands() {
         if (exam.waits) by_patient_.emplace(StudyKey{hospital, number}, demand);
         seek(patients_, patients, number, exam.waits);
       }
-      for (const std::string& uid : exam.linked) {  // an older node sends no patient number
+      for (const std::string& uid : exam.linked) {  // the order may have no patient number
         if (!studies_.contains({hospital, uid})) continue;
         exam.patient_numbers.push_back(studies_.at({hospital, uid}).row.patient_number);
         seek(patients_, patients, exam.patient_numbers.back(), false);
@@ -178,19 +178,8 @@ Millis Tracker::quiet_time(const StudyKey& key, const Followed& study) const {
 /// 0 also while nothing contradicts the room's "quiet", as after a restart or a failed search.
 Millis Tracker::time_to_quiet(const StudyKey& key, const Followed& study) const {
   const bool is_settled = study.record.state == StudyState::quiet && study.record.images > 0 &&
-                          (!study.watch.has_count() || images_of(study) == study.record.images);
+                          (!study.watch.has_count() || study.watch.images() == study.record.images);
   return is_settled ? 0_ms : study.watch.time_to_quiet(quiet_time(key, study));
-}
-
-/// Keeps the figure that an older gateway has reported for the same contents. Another one would
-/// announce late images after an upgrade, and two gateways would keep correcting each other.
-std::uint32_t Tracker::images_of(const Followed& study) {
-  const std::uint32_t recorded = study.record.images;
-  const bool is_older_count =
-      recorded > 0 && recorded == study.images_by_rows && recorded != study.noted.images;
-  const bool would_complete_wrongly =
-      study.watch.images() == 0 && study.record.state != StudyState::quiet;
-  return is_older_count && !would_complete_wrongly ? recorded : study.watch.images();
 }
 
 /// Each hospital that wants the study follows it. If none does and its row names none, any one
@@ -252,12 +241,11 @@ std::optional<StudyNote> Tracker::news_of(const StudyKey& key, const Followed& s
   if (!is_reportable(key, study)) return std::nullopt;
   // A dose report often lacks the hospital that the images will name.
   const bool is_early = is_counted && study.watch.images() == 0 && !record.is_present();
-  if (origin == Origin::unknown && (is_early || !worklists_[key.first].takes_unknown_hospital))
-    return std::nullopt;
+  if (origin == Origin::unknown && is_early) return std::nullopt;
   StudyNote note = describe_study(key.first, rows, origin == Origin::unknown);
   NoteStudy& command = note.command;
   command.state = is_counted ? state : StudyState::growing;
-  command.images = is_counted ? images_of(study) : record.images;
+  command.images = is_counted ? study.watch.images() : record.images;
   const Modality modality = study.contents.modality(study.demand.modality);
   if (modality != Modality::unknown) command.modality = modality;
   return is_news(command, study) ? std::optional(std::move(note)) : std::nullopt;
@@ -272,7 +260,7 @@ bool Tracker::is_news(const NoteStudy& command, const Followed& study) {
   if (is_new_identity || command.images != record.images) return true;
   // The room lists a quiet study without images as growing.
   if (command.images == 0 && record.state == StudyState::growing)
-    return command.state != study.noted.state;
+    return command.state != study.noted_state;
   return command.state != record.state && record.state != StudyState::quiet;
 }
 
@@ -295,8 +283,7 @@ void Tracker::on_answer(const StudyNote& note, Errc code, LogIndex index, BootTi
                            command.state == StudyState::growing &&
                            command.images == study.record.images;
   if (!stays_quiet) study.record.state = command.state;
-  study.noted.state = command.state;
-  if (command.images == study.watch.images()) study.noted.images = command.images;
+  study.noted_state = command.state;
   study.record.images = command.images;
   study.record.lacks_hospital = command.sealed.ends_with(unknown_hospital_line);
   study.noted_at = now;
@@ -334,8 +321,7 @@ void Tracker::note_priors(std::size_t hospital, const WantedExam& exam) {
       origin = study.series ? std::optional(origin_of({hospital, row->uid}, study)) : std::nullopt;
     }
     const bool is_unknown = origin == Origin::unknown;
-    if (origin == Origin::foreign || (is_unknown && !worklists_[hospital].takes_unknown_hospital))
-      continue;
+    if (origin == Origin::foreign) continue;
     auto& retry_at = priors_[exam.id].try_emplace(row->uid, BootTime{}).first->second;
     ++(retry_at > answered_at_ ? refused : kept);
     if (!origin || !retry_at || retry_at > answered_at_ ||

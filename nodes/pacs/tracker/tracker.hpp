@@ -99,9 +99,8 @@ class Tracker {
     StudyContents contents;
     bool is_listing = false;  ///< the count has its series, and awaits instances
     bool was_missed_in_list = false;
-    BootTime listed_at;                ///< of the last current count
-    std::uint32_t images_by_rows = 0;  ///< of the last count
-    StudyRow row;                      ///< the newest, from any search
+    BootTime listed_at;  ///< of the last current count
+    StudyRow row;        ///< the newest, from any search
     std::optional<std::vector<SeriesRow>> series;
     bool is_ignored = false;  ///< its series were listed, and it is not to be reported
     bool is_prior = false;    ///< it is followed only to learn its hospital
@@ -110,8 +109,8 @@ class Tracker {
     Demand demand;
     Record record;
     LogIndex record_as_of;
-    std::string noted_identity;  ///< as this process last reported it
-    Record noted;                ///< likewise
+    std::string noted_identity;                 ///< as this process last reported it
+    StudyState noted_state = StudyState::none;  ///< likewise
     bool is_noting = false;
     BootTime noted_at, refused_until;
   };
@@ -145,7 +144,6 @@ class Tracker {
   bool is_reportable(const StudyKey& key, const Followed& study) const;
   Millis quiet_time(const StudyKey& key, const Followed& study) const;
   Millis time_to_quiet(const StudyKey& key, const Followed& study) const;
-  static std::uint32_t images_of(const Followed& study);
   void discover(const StudyRow& row, bool checks_again);
   std::optional<StudyNote> news_of(const StudyKey& key, const Followed& study) const;
   static bool is_news(const NoteStudy& command, const Followed& study);

@@ -84,23 +84,18 @@ TEST_F(TwoTrails, NewLinesDoNotShiftTheNextPage) {
   EXPECT_EQ(take(second, 5), take(first, 5));
 }
 
-TEST_F(TwoTrails, AReleasedBookmarkStillWorksAndOtherTextsDoNot) {
-  Search resumed = search({.order = "B7"});
-  ASSERT_TRUE(resumed.resume("1.0.0.1"));
-  const Texts rest = take(resumed, 9);
-  ASSERT_EQ(rest.size(), 1U);
-  EXPECT_EQ(parse_line(rest[0]).value().exam, ExamId{2});
+TEST_F(TwoTrails, ATextThatIsNoBookmarkIsRefused) {
   for (const char* text : {"x", ".", "1.2.3", "70000.0.0.0", "1.0.0.0_", "1.0.0.0__x"})
     EXPECT_FALSE(search({.order = "B7"}).resume(text)) << text;
 }
 
-TEST_F(TwoTrails, DamageAndAnEarlierReleaseAreReported) {
+TEST_F(TwoTrails, DamageAndAFailedCentreAreReported) {
   auto lines = rigs[0].lines();
   lines.insert(lines.begin() + 9, std::string(200'000, 'x'));
   rigs[0].replace_lines(lines);
   Search newest = search({.newest_first = true});
-  newest.take(SiteId{2}, bad_value("newest_first"));
-  EXPECT_TRUE(newest.needs_oldest_first());
+  newest.take(SiteId{2}, Error{Errc::timeout, {}});
+  EXPECT_EQ(newest.error(SiteId{2}).value().code, Errc::timeout);
   EXPECT_EQ(take(newest, 9999).size(), 1497U);
   EXPECT_EQ(newest.error(SiteId{1}).value().code, Errc::corrupt);
 }

@@ -29,7 +29,6 @@ enum class Subject : std::uint8_t {
 struct ImportOptions {
   Subject subject = Subject::directory;
   UtcTime now;
-  Level level{9};                   ///< of the federation
   Role role = Role::administrator;  ///< for a roster also duty_head or site_lead
   SiteId own_centre = {};           ///< of a site lead, who may change no other
   bool only_adds = false;           ///< removes no shift
@@ -41,9 +40,7 @@ struct ImportOptions {
   /// As typed: the centres whose shifts are replaced, and the sheets or blocks to read.
   /// Empty: the files decide.
   std::vector<std::string> centres = {}, blocks = {};
-  bool is_offline = false;  ///< into a directory file, for which no level applies
-
-  bool room_drops_shifts() const { return !is_offline && level >= Level{12}; }
+  bool is_offline = false;  ///< into a directory file, and not into a running federation
 };
 
 struct Change {

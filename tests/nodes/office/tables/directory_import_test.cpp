@@ -222,9 +222,8 @@ TEST(DirectoryImport, ANamesakeAtAnotherHospitalIsNoticed) {
   const std::string file = "Nom;Rôles;Hôpital;Parti\nLéa Exemple;manip radio;hopital-exemple-";
   const Directory directory = imported(staffed(), file + "nord", into_directory);
   expect_warnings(plan_of(directory, file + "sud", into_directory), {"A2: the directory has Léa"});
-  expect_problems(
-      plan_of(directory, file + "sud;oui", {Subject::directory, new_year_2027, Level{10}}),
-      {"A2: the directory has Léa"});
+  expect_problems(plan_of(directory, file + "sud;oui", {Subject::directory, new_year_2027}),
+                  {"A2: the directory has Léa"});
 }
 
 TEST(DirectoryImport, APersonMarkedAsLeftIsRetired) {
@@ -236,7 +235,7 @@ TEST(DirectoryImport, APersonMarkedAsLeftIsRetired) {
   ASSERT_TRUE(before.normalise());
   Directory after = before;
   ASSERT_TRUE(retire_person(after, {1}, new_year_2027) && after.normalise());
-  const ImportOptions options{Subject::directory, new_year_2027, Level{10}};
+  const ImportOptions options{Subject::directory, new_year_2027};
   const std::string row = "RPPS;Parti\n99900070014;";
   for (const char* mark : {"Oui", "30/12/2026"}) {
     EXPECT_EQ(imported(before, row + mark, options), after);
@@ -246,7 +245,6 @@ TEST(DirectoryImport, APersonMarkedAsLeftIsRetired) {
     EXPECT_EQ(imported(before, row + mark, options), before) << mark;
   }
   expect_problems(plan_of(before, row + "oui ?", options), {"B2: \"oui ?\" is not yes"});
-  expect_problems(plan_of(before, row + "oui", into_directory), {"B2: a departure needs level 10"});
   expect_warnings(plan_of(before, "Nom;Parti\nInconnu;x", options), {"B2: this person is not in"});
   EXPECT_FALSE(plan_of(before, "Nom;Parti\nAdministrateur du service;x", options).problems.empty());
 }

@@ -77,6 +77,11 @@ TEST(RosterImport, FollowsTheClocksOnTheNightsWhenTheyChange) {
                   {"B2: Sat 2027-04-10 18h00 has the offset +01:00"});
 }
 
+TEST(RosterImport, KnowsSummerTimeAfter2038) {
+  EXPECT_EQ(hours_of(one_shift("10/07/2039 18h;8h")), Texts{"2039-07-10T16:00 840"});
+  expect_problems(one_shift("26/03/2039 18h;2h30"), {"C2: Sun 2039-03-27 02h30 does not exist"});
+}
+
 TEST(RosterImport, CellsThatRepeatADayOrHoursMustAgree) {
   const Texts evening = {"2027-01-04T17:00 360"};
   const std::string headings = "Jour;Date;Horaires;Début;Fin";
@@ -295,14 +300,13 @@ TEST(RosterImport, AFullRosterDropsItsOldestFinishedShifts) {
                   {"0: 8199 shifts after the import"});
 }
 
-TEST(RosterImport, FromLevel12ASiteLeadLeavesOtherCentresOldShiftsToTheRoom) {
+TEST(RosterImport, ASiteLeadLeavesOtherCentresOldShiftsToTheRoom) {
   Directory full = imported(staffed(), sample("roster.csv"), into_roster);
   for (UtcTime from = new_year_2027 - 24_h * 365; full.roster.size() < limits::roster_count;
        from = from + 1_h)
     full.roster.push_back({PersonId{1}, SiteId{2}, from, from + 1_h});
   ASSERT_TRUE(sort_roster(full));
-  ImportOptions lead = into_roster;
-  lead.level = Level{12};
+  ImportOptions lead{Subject::roster, new_year_2027};
   lead.role = Role::site_lead;
   lead.own_centre = SiteId{1};
   const ImportPlan plan =

@@ -67,7 +67,7 @@ TEST(Fallback, FailedSeriesSearchesDoNotUseUpTheTriesForInstances) {
   EXPECT_EQ(world.record("9.0").images, 240u);
 }
 
-TEST(Fallback, MonitoringThatAnOlderGatewayCountedCompletesNothing) {
+TEST(Fallback, MonitoringThatTheRoomHasAsImagesCompletesNothing) {
   World world = with_exams(1, true);
   world.series["9.0"]["AXIAL"].description = "Monitoring";
   world.lists[0].records["9.0"] = {StudyState::growing, 24};

@@ -208,10 +208,6 @@ TEST(Tracker, AStudyWithoutAHospitalIsMarkedUntilASeriesNamesOne) {
   for (const std::string issuer : {"GAP", "PAU"}) {
     World world = with_images(0_s);
     world.rows[0].issuer = "";
-    world.lists[0].takes_unknown_hospital = false;
-    world.run(5_s);
-    EXPECT_TRUE(world.notes.empty()) << "an older room would link it";
-    world.lists[0].takes_unknown_hospital = true;
     world.run(5_s);
     world.restart();
     world.run(5_s);
@@ -331,18 +327,6 @@ TEST(Tracker, OneStudyIsFollowedForTwoExams) {
   world.store("1.1", "CORONAL", 10);
   world.run(3_s);
   EXPECT_EQ(world.record("1.1").images, 34u);
-}
-
-TEST(Tracker, TheCountOfAnOlderGatewayStaysUntilTheStudyChanges) {
-  World world = with_images(0_s);
-  world.frames = 10;
-  world.lists[0].records["1.1"] = {StudyState::quiet, 24};
-  world.run(40_s);
-  EXPECT_EQ(world.record("1.1").images, 24u);
-  world.store("1.1", "CORONAL", 30);
-  world.series["1.1"]["CORONAL"].description = "Skeletal survey";
-  world.run(3_s);
-  EXPECT_EQ(world.record("1.1").images, 540u);
 }
 
 TEST(Tracker, UsesListsOfAccessionNumbersOnlyWhereTheyWork) {
