@@ -1,18 +1,34 @@
 #include "config/zones/zones.hpp"
 
-#include <date/tz.h>
-
+#include <algorithm>
 #include <chrono>
 #include <fstream>
 #include <stdexcept>
 
+namespace __gnu_cxx {
+/// Replaces a weak function of libstdc++. The bundled library otherwise uses its built-in rules,
+/// which updates of the system do not reach. It must stay in the file that reads the database, so
+/// that the linker cannot take one without the other.
+const char* zoneinfo_dir_override() { return "/usr/share/zoneinfo"; }
+}  // namespace __gnu_cxx
+
 namespace vigie::zones {
 namespace {
 
-date::sys_seconds seconds_of(UtcTime t) {
-  return date::sys_seconds{std::chrono::seconds{t.value / 1000}};
+std::string rules_file() { return std::string(__gnu_cxx::zoneinfo_dir_override()) + "/tzdata.zi"; }
+
+/// libstdc++ silently falls back to its built-in rules if it cannot read the system's.
+std::string loaded_version() {
+  std::ifstream file(rules_file());
+  std::string hash, word, installed;
+  file >> hash >> word >> installed;
+  return installed == std::chrono::get_tzdb().version ? installed : std::string();
 }
-UtcTime utc_of(date::sys_seconds t) {
+
+std::chrono::sys_seconds seconds_of(UtcTime t) {
+  return std::chrono::sys_seconds{std::chrono::seconds{t.value / 1000}};
+}
+UtcTime utc_of(std::chrono::sys_seconds t) {
   return {static_cast<std::int64_t>(t.time_since_epoch().count()) * 1000};
 }
 
@@ -20,17 +36,21 @@ UtcTime utc_of(date::sys_seconds t) {
 
 Result<std::vector<calendar::Offset>> offsets_of(const std::string& zone, UtcTime from,
                                                  UtcTime to) {
+  if (version().empty()) {
+    return Error{Errc::bad_value, "time zone '" + zone + "': cannot read " + rules_file() +
+                                      "; install the package tzdata, and restart"};
+  }
   std::vector<calendar::Offset> offsets;
   try {
-    const date::time_zone* found = date::locate_zone(zone);
-    for (date::sys_seconds at = seconds_of(from); offsets.empty() || at < seconds_of(to);) {
-      const date::sys_info info = found->get_info(at);
+    const std::chrono::time_zone* found = std::chrono::locate_zone(zone);
+    for (std::chrono::sys_seconds at = seconds_of(from); offsets.empty() || at < seconds_of(to);) {
+      const std::chrono::sys_info info = found->get_info(at);
       offsets.push_back({utc_of(std::max(info.begin, at)),
                          Millis{static_cast<std::int64_t>(info.offset.count()) * 1000}});
       if (info.end <= at) break;
       at = info.end;
     }
-  } catch (const std::runtime_error& error) {  // also of a zone's file, which is read when needed
+  } catch (const std::runtime_error& error) {
     return Error{Errc::bad_value, "time zone '" + zone + "': " + error.what()};
   }
   offsets.front().from = from;
@@ -43,8 +63,9 @@ std::optional<Millis> offset_at(const std::string& zone, UtcTime at) {
 }
 
 Result<void> expand_calendars(Directory& directory, UtcTime now) {
-  const date::sys_days today = date::floor<date::days>(seconds_of(now));
-  const date::sys_days first = today - date::days{7}, last = today + date::days{horizon_days};
+  const std::chrono::sys_days today = std::chrono::floor<std::chrono::days>(seconds_of(now));
+  const std::chrono::sys_days first = today - std::chrono::days{7},
+                              last = today + std::chrono::days{horizon_days};
   for (Calendar& calendar : directory.calendars) {
     const auto named = [&](const Error& error) {
       return Error{error.code, "calendar '" + calendar.name + "': " + error.what};
@@ -60,10 +81,8 @@ Result<void> expand_calendars(Directory& directory, UtcTime now) {
 }
 
 std::string version() {
-  std::ifstream file("/usr/share/zoneinfo/tzdata.zi");
-  std::string hash, word, version;
-  file >> hash >> word >> version;
-  return hash == "#" && word == "version" ? version : std::string();
+  static const std::string loaded = loaded_version();
+  return loaded;
 }
 
 }  // namespace vigie::zones

@@ -1,6 +1,6 @@
 #include "messages/calendar/civil.hpp"
 
-#include <date/date.h>
+#include <chrono>
 
 #include "messages/calendar/holidays.hpp"
 
@@ -13,10 +13,11 @@ constexpr std::int64_t day_ms = (24_h).value;
 
 std::optional<std::int64_t> day_number(int year, int month, int day) {
   if (month < 0 || day < 0) return std::nullopt;
-  const date::year_month_day civil{date::year(year), date::month(static_cast<unsigned>(month)),
-                                   date::day(static_cast<unsigned>(day))};
+  const std::chrono::year_month_day civil{std::chrono::year(year),
+                                          std::chrono::month(static_cast<unsigned>(month)),
+                                          std::chrono::day(static_cast<unsigned>(day))};
   if (!civil.ok()) return std::nullopt;
-  return date::sys_days(civil).time_since_epoch().count();
+  return std::chrono::sys_days(civil).time_since_epoch().count();
 }
 
 std::optional<std::int64_t> parse_iso_day(std::string_view text) {
@@ -31,8 +32,8 @@ std::optional<std::int64_t> parse_iso_day(std::string_view text) {
 }
 
 CivilTime civil_time(UtcTime at, Millis ahead) {
-  const date::sys_days day = day_of(at + ahead);
-  const date::year_month_day civil{day};
+  const std::chrono::sys_days day = day_of(at + ahead);
+  const std::chrono::year_month_day civil{day};
   const std::int64_t ms = (at + ahead).value - day.time_since_epoch().count() * day_ms;
   const auto part = [ms](std::int64_t unit, std::int64_t most) {
     return static_cast<int>(ms / unit % most);
@@ -47,12 +48,13 @@ CivilTime civil_time(UtcTime at, Millis ahead) {
 }
 
 Millis legal_time_ahead(UtcTime at) {
-  const date::year year = date::year_month_day{day_of(at)}.year();
-  const auto last_sunday = [year](date::month month) {  // clocks change at 01:00 UTC
-    const date::sys_days day{year / month / date::Sunday[date::last]};
+  const std::chrono::year year = std::chrono::year_month_day{day_of(at)}.year();
+  const auto last_sunday = [year](std::chrono::month month) {  // clocks change at 01:00 UTC
+    const std::chrono::sys_days day{year / month / std::chrono::Sunday[std::chrono::last]};
     return UtcTime{day.time_since_epoch().count() * day_ms} + 1_h;
   };
-  const bool is_summer = at >= last_sunday(date::March) && at < last_sunday(date::October);
+  const bool is_summer =
+      at >= last_sunday(std::chrono::March) && at < last_sunday(std::chrono::October);
   return is_summer ? 2_h : 1_h;
 }
 

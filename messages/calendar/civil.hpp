@@ -1,4 +1,4 @@
-// The civil calendar and what clocks show, for cores that do not see the library that knows it.
+// The civil calendar and what clocks show, for cores, which may not include <chrono>.
 #pragma once
 
 #include <cstdint>

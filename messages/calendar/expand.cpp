@@ -6,7 +6,7 @@ namespace vigie::calendar {
 namespace {
 
 /// Milliseconds from 1970's local midnight, by the clock on the wall.
-Millis wall_midnight(date::sys_days day) {
+Millis wall_midnight(std::chrono::sys_days day) {
   return Millis{static_cast<std::int64_t>(day.time_since_epoch().count()) * (24_h).value};
 }
 
@@ -21,17 +21,17 @@ UtcTime utc_of(Millis wall, const std::vector<Offset>& offsets) {
   return {};
 }
 
-Band by_day(const std::vector<Holiday>& holidays, date::sys_days day) {
+Band by_day(const std::vector<Holiday>& holidays, std::chrono::sys_days day) {
   if (is_holiday(holidays, day)) return Band::holiday;
-  const date::weekday weekday{day};
-  const bool works = weekday != date::Saturday && weekday != date::Sunday;
+  const std::chrono::weekday weekday{day};
+  const bool works = weekday != std::chrono::Saturday && weekday != std::chrono::Sunday;
   return works ? Band::day : Band::weekend;
 }
 
 }  // namespace
 
-Result<void> expand(Calendar& calendar, const std::vector<Offset>& offsets, date::sys_days first,
-                    date::sys_days last) {
+Result<void> expand(Calendar& calendar, const std::vector<Offset>& offsets,
+                    std::chrono::sys_days first, std::chrono::sys_days last) {
   const auto holidays = parse_holidays(calendar.holidays);
   if (!holidays) return holidays.error();
   auto& turns = calendar.turns;
@@ -41,7 +41,7 @@ Result<void> expand(Calendar& calendar, const std::vector<Offset>& offsets, date
     if (!turns.empty() && turns.back().at == at) turns.pop_back();  // no time at all was the former
     if (turns.empty() || turns.back().band != band) turns.push_back({at, band});
   };
-  for (date::sys_days day = first; day < last; day += date::days{1}) {
+  for (std::chrono::sys_days day = first; day < last; day += std::chrono::days{1}) {
     const Millis midnight = wall_midnight(day);
     turn(midnight, Band::deep_night);
     turn(midnight + calendar.guard_end, by_day(*holidays, day));

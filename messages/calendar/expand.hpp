@@ -2,8 +2,7 @@
 // own, everything else is guard. Pure: what a zone's clocks say is an input (config/zones).
 #pragma once
 
-#include <date/date.h>
-
+#include <chrono>
 #include <vector>
 
 #include "messages/calendar/holidays.hpp"
@@ -21,7 +20,7 @@ struct Offset {
 /// `last`. `offsets` are ascending and begin before. A local time that the clocks skip is the
 /// moment of the skip; of one that they show twice the first is meant.
 /// @errors Errc::bad_value: a holiday that is none. Nothing was changed.
-Result<void> expand(Calendar& calendar, const std::vector<Offset>& offsets, date::sys_days first,
-                    date::sys_days last);
+Result<void> expand(Calendar& calendar, const std::vector<Offset>& offsets,
+                    std::chrono::sys_days first, std::chrono::sys_days last);
 
 }  // namespace vigie::calendar

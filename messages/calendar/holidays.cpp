@@ -8,7 +8,9 @@ namespace {
 
 constexpr int good_friday = -2, easter_monday = 1, ascension = 39, whit_monday = 50;
 
-Holiday on(unsigned month, unsigned day) { return {false, 0, date::month{month} / date::day{day}}; }
+Holiday on(unsigned month, unsigned day) {
+  return {false, 0, std::chrono::month{month} / std::chrono::day{day}};
+}
 Holiday after_easter(int days) { return {true, days, {}}; }
 
 bool number_of(std::string_view text, int& out) {
@@ -19,7 +21,7 @@ bool number_of(std::string_view text, int& out) {
 }  // namespace
 
 // The anonymous Gregorian algorithm (Meeus, Astronomical Algorithms, ch. 8).
-date::sys_days easter(date::year year) {
+std::chrono::sys_days easter(std::chrono::year year) {
   const int y = static_cast<int>(year);
   const int a = y % 19, b = y / 100, c = y % 100;
   const int d = b / 4, e = b % 4, f = (b + 8) / 25, g = (b - f + 1) / 3;
@@ -27,8 +29,8 @@ date::sys_days easter(date::year year) {
   const int i = c / 4, k = c % 4, l = (32 + 2 * e + 2 * i - h - k) % 7;
   const int m = (a + 11 * h + 22 * l) / 451;
   const int n = h + l - 7 * m + 114;
-  return date::sys_days{year / date::month{static_cast<unsigned>(n / 31)} /
-                        date::day{static_cast<unsigned>(n % 31 + 1)}};
+  return std::chrono::sys_days{year / std::chrono::month{static_cast<unsigned>(n / 31)} /
+                               std::chrono::day{static_cast<unsigned>(n % 31 + 1)}};
 }
 
 const std::vector<Holiday>& french_holidays() {
@@ -96,10 +98,10 @@ Result<std::vector<Holiday>> parse_holidays(const std::vector<std::string>& text
   return all;
 }
 
-bool is_holiday(const std::vector<Holiday>& holidays, date::sys_days day) {
-  const date::year_month_day civil{day};
+bool is_holiday(const std::vector<Holiday>& holidays, std::chrono::sys_days day) {
+  const std::chrono::year_month_day civil{day};
   return std::any_of(holidays.begin(), holidays.end(), [&](const Holiday& h) {
-    if (h.by_easter) return day == easter(civil.year()) + date::days{h.days_after_easter};
+    if (h.by_easter) return day == easter(civil.year()) + std::chrono::days{h.days_after_easter};
     return h.day == civil.month() / civil.day();
   });
 }

@@ -12,17 +12,17 @@
 namespace vigie::zones {
 namespace {
 
-using namespace date::literals;
+using namespace std::chrono_literals;
 
-UtcTime midnight(date::sys_days day) {
+UtcTime midnight(std::chrono::sys_days day) {
   return {static_cast<std::int64_t>(day.time_since_epoch().count()) * (24_h).value};
 }
 
-date::sys_days day_of(const std::string& text) {
+std::chrono::sys_days day_of(const std::string& text) {
   int year = 0;
   unsigned month = 0, day = 0;
   EXPECT_EQ(std::sscanf(text.c_str(), "%d-%u-%u", &year, &month, &day), 3) << text;
-  return date::year{year} / date::month{month} / date::day{day};
+  return std::chrono::year{year} / std::chrono::month{month} / std::chrono::day{day};
 }
 
 /// "2026-01-13T17:00Z"
@@ -62,8 +62,8 @@ Calendar calendar_of(const Night& night) {
   c.holidays = {"france"};
   std::istringstream added(night.cell.at("added"));
   for (std::string name; added >> name;) c.holidays.push_back(name);
-  const date::sys_days day = day_of(night.cell.at("night_of"));
-  const auto first = day - date::days{9}, last = day + date::days{9};
+  const std::chrono::sys_days day = day_of(night.cell.at("night_of"));
+  const auto first = day - std::chrono::days{9}, last = day + std::chrono::days{9};
   const auto offsets = offsets_of(night.cell.at("zone"), midnight(first) - 24_h, midnight(last));
   EXPECT_TRUE(offsets) << night.said();
   EXPECT_TRUE(calendar::expand(c, *offsets, first, last)) << night.said();
@@ -106,22 +106,22 @@ TEST(GuardNights, TheGuardAroundEachIsWhole) {
 }
 
 TEST(Zones, AnUnknownOneIsRefusedByName) {
-  const auto none = offsets_of("Europe/Lyon", midnight(2026_y / 1 / 1), midnight(2026_y / 2 / 1));
+  const auto none = offsets_of("Europe/Lyon", midnight(2026y / 1 / 1), midnight(2026y / 2 / 1));
   ASSERT_FALSE(none);
   EXPECT_EQ(none.error().code, Errc::bad_value);
   EXPECT_NE(none.error().what.find("Europe/Lyon"), std::string::npos);
 }
 
 TEST(Zones, OffsetsBeginWhereTheyWereAskedForAndFollowEachOther) {
-  const auto from = midnight(2026_y / 1 / 1), to = midnight(2027_y / 1 / 1);
+  const auto from = midnight(2026y / 1 / 1), to = midnight(2027y / 1 / 1);
   const auto paris = offsets_of("Europe/Paris", from, to);
   ASSERT_TRUE(paris);
   ASSERT_EQ(paris->size(), 3u);
   EXPECT_EQ((*paris)[0].from, from);
   EXPECT_EQ((*paris)[0].ahead, 1_h);
-  EXPECT_EQ((*paris)[1].from, midnight(2026_y / 3 / 29) + 1_h);
+  EXPECT_EQ((*paris)[1].from, midnight(2026y / 3 / 29) + 1_h);
   EXPECT_EQ((*paris)[1].ahead, 2_h);
-  EXPECT_EQ((*paris)[2].from, midnight(2026_y / 10 / 25) + 1_h);
+  EXPECT_EQ((*paris)[2].from, midnight(2026y / 10 / 25) + 1_h);
   const auto marquesas = offsets_of("Pacific/Marquesas", from, to);
   ASSERT_TRUE(marquesas);
   ASSERT_EQ(marquesas->size(), 1u);
@@ -140,7 +140,7 @@ TEST(ExpandCalendars, ReachesFromTheWeekBeforeToThirteenMonthsAhead) {
   c.zone = "Pacific/Marquesas";
   c.holidays = {"france"};
   Directory d = with(c);
-  const UtcTime now = midnight(2026_y / 11 / 22) + 13_h;
+  const UtcTime now = midnight(2026y / 11 / 22) + 13_h;
   const auto done = expand_calendars(d, now);
   ASSERT_TRUE(done) << done.error().what;
   EXPECT_NE(d.calendars[0].at(now - 24_h * 6), Band::none);
@@ -156,7 +156,7 @@ TEST(ExpandCalendars, NamesTheCalendarThatItCannotExpand) {
   c.name = "gap";
   c.zone = "Europe/Gap";
   Directory d = with(c);
-  const auto refused = expand_calendars(d, midnight(2026_y / 11 / 22));
+  const auto refused = expand_calendars(d, midnight(2026y / 11 / 22));
   ASSERT_FALSE(refused);
   EXPECT_EQ(refused.error().what.substr(0, 14), "calendar 'gap'");
 }
@@ -168,14 +168,27 @@ TEST(ExpandCalendars, WhatTheRoomWouldRefuseIsRefusedBefore) {
   c.zone = "Europe/Paris";
   c.guard_end = 500_ms;
   Directory d = with(c);
-  const auto refused = expand_calendars(d, midnight(2026_y / 11 / 22));
+  const auto refused = expand_calendars(d, midnight(2026y / 11 / 22));
   ASSERT_FALSE(refused);
   EXPECT_EQ(refused.error().what, "calendar gap: its times are not in order");
   d.calendars[0].guard_end = 0_h;
-  EXPECT_TRUE(expand_calendars(d, midnight(2026_y / 11 / 22)));
+  EXPECT_TRUE(expand_calendars(d, midnight(2026y / 11 / 22)));
 }
 
-TEST(Zones, SayWhichReleaseTheyAreOf) { EXPECT_GE(version(), "2020a"); }
+TEST(Zones, SummerTimeContinuesAfter2038) {
+  for (const std::chrono::year year : {2038y, 2039y, 2199y}) {
+    EXPECT_EQ(offset_at("Europe/Paris", midnight(year / 7 / 1)), 2_h);
+    EXPECT_EQ(offset_at("Europe/Paris", midnight(year / 12 / 1)), 1_h);
+  }
+  EXPECT_EQ(far_future, midnight(2200y / 1 / 1));
+}
+
+TEST(Zones, ComeFromTheSystemsTzdataAndNotFromTheStandardLibrarys) {
+  std::string first_line;
+  std::getline(std::ifstream("/usr/share/zoneinfo/tzdata.zi"), first_line);
+  EXPECT_EQ("# version " + version(), first_line);
+  EXPECT_EQ(std::chrono::get_tzdb().version, version());
+}
 
 }  // namespace
 }  // namespace vigie::zones

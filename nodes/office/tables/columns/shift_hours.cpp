@@ -5,8 +5,8 @@
 namespace vigie::tables {
 namespace {
 
-/// From 2000 to the end of 2037, after which zone files list no clock changes.
-constexpr LocalTime earliest_shift{946'684'800'000}, latest_shift{2'145'916'800'000};
+/// A year outside 2000 to 2099 is a typing error.
+constexpr LocalTime earliest_shift{946'684'800'000}, latest_shift{4'102'444'800'000};
 
 /// One end of a shift, as its cells give it.
 struct Boundary {
@@ -90,7 +90,7 @@ std::optional<UtcTime> instant_of(const TableRow& row, const Boundary& boundary,
     return std::nullopt;
   };
   if (shown < earliest_shift || shown >= latest_shift) {
-    return refuse("is not in the years 2000 to 2037", "n'est pas dans les années 2000 à 2037");
+    return refuse("is not in the years 2000 to 2099", "n'est pas dans les années 2000 à 2099");
   }
   if (const auto ahead = boundary.written.ahead) {
     const UtcTime at = calendar::utc_time(shown, *ahead);
