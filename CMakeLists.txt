@@ -33,7 +33,6 @@ find_package(CLI11 REQUIRED)
 find_package(tomlplusplus REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(OpenSSL REQUIRED)
-find_package(date REQUIRED)
 find_package(ZLIB REQUIRED)
 find_package(Boost 1.74 CONFIG REQUIRED)
 pkg_check_modules(systemd REQUIRED IMPORTED_TARGET libsystemd)
@@ -48,6 +47,7 @@ pkg_check_modules(oath REQUIRED IMPORTED_TARGET liboath)
 find_library(ZXCVBN_LIBRARY zxcvbn REQUIRED)
 pkg_check_modules(xxhash REQUIRED IMPORTED_TARGET libxxhash)
 pkg_check_modules(utf8proc REQUIRED IMPORTED_TARGET libutf8proc)
+pkg_check_modules(icu REQUIRED IMPORTED_TARGET icu-uc icu-i18n)
 pkg_check_modules(edit REQUIRED IMPORTED_TARGET libedit)
 pkg_check_modules(pugixml REQUIRED IMPORTED_TARGET pugixml)
 pkg_check_modules(pdf REQUIRED IMPORTED_TARGET pangocairo fontconfig freetype2 libqpdf)
@@ -57,22 +57,23 @@ find_library(XLSXWRITER_LIBRARY xlsxwriter REQUIRED)
 find_library(CSV_LIBRARY csv REQUIRED)
 pkg_check_modules(ical REQUIRED IMPORTED_TARGET libical)
 
-# Messages: value types, the wire format, calendars and HL7. None of them does I/O.
+# Messages: value types, the wire format, calendars, text encodings and HL7. None of them does I/O.
 vigie_module(messages/types FOLDERS base protocol node)
 include(VigieSchema)
 vigie_module(messages/codec DEPS messages/types PRIVATE_DEPS messages/schema
              EXTERNAL CapnProto::capnp PkgConfig::xxhash)
-vigie_module(messages/calendar DEPS messages/types PUBLIC_EXTERNAL date::date)
+vigie_module(messages/calendar DEPS messages/types)
 vigie_module(messages/support DEPS messages/types PRIVATE_DEPS messages/calendar
              EXTERNAL PkgConfig::sodium PUBLIC_EXTERNAL fmt::fmt)
 set(VIGIE_SUPPORT vigie_messages_support)
+vigie_module(messages/encoding PRIVATE_DEPS messages/types EXTERNAL PkgConfig::icu)
 vigie_module(messages/replies DEPS messages/types PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 include(VigieReplies)
 vigie_module(messages/clinical DEPS messages/types EXTERNAL PkgConfig::utf8proc)
 include(VigieLexicon)
 vigie_module(messages/identity DEPS messages/types)
 vigie_module(messages/hl7 FOLDERS text syntax terms payload orders engines reports
-             DEPS messages/types messages/clinical messages/identity PRIVATE_DEPS messages/calendar
+             DEPS messages/types messages/encoding messages/clinical messages/identity PRIVATE_DEPS messages/calendar
              EXTERNAL PkgConfig::sodium PkgConfig::utf8proc PkgConfig::pugixml)
 
 # Cores: deterministic logic without clocks, threads or I/O.
@@ -114,7 +115,7 @@ vigie_module(ops/exporter DEPS ops/telemetry EXTERNAL prometheus-cpp::core PkgCo
 # Configuration.
 vigie_module(config/settings DEPS messages/types PRIVATE_DEPS messages/calendar messages/codec
              EXTERNAL tomlplusplus::tomlplusplus OpenSSL::Crypto)
-vigie_module(config/zones DEPS messages/types messages/calendar EXTERNAL date::date-tz)
+vigie_module(config/zones DEPS messages/types messages/calendar)
 
 # CAF actors, which drive the cores. nodes/site connects the room (host) to the supervisor and its children.
 vigie_module(actors/loop DEPS messages/types PUBLIC_EXTERNAL caf_core)
@@ -135,7 +136,9 @@ vigie_module(actors/supervisor DEPS messages/types actors/delivery
              PRIVATE_DEPS actors/reader actors/regulator actors/queue ops/telemetry)
 
 # Network adapters and programs.
-vigie_module(nodes/link DEPS messages/types PRIVATE_DEPS actors/core/budget EXTERNAL cppzmq libzmq PkgConfig::sodium)
+vigie_module(nodes/dns EXTERNAL Threads::Threads)
+vigie_module(nodes/link DEPS messages/types PRIVATE_DEPS actors/core/budget nodes/dns
+             EXTERNAL cppzmq libzmq PkgConfig::sodium)
 vigie_module(nodes/http_client DEPS messages/types EXTERNAL PkgConfig::curl)
 vigie_module(nodes/search DEPS actors/core/search storage/journal storage/search)
 # The audit trail's files: the node writes them, and the command line reads and verifies them.
@@ -150,7 +153,7 @@ vigie_module(nodes/hospital FOLDERS plan memory intake alone
              DEPS messages/replies config/settings ops/telemetry messages/hl7 actors/core/delivery
              actors/core/room PRIVATE_DEPS config/zones messages/workflow storage/files EXTERNAL PkgConfig::sodium)
 vigie_module(nodes/mllp DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
-             nodes/hospital nodes/pdf PRIVATE_DEPS storage/files EXTERNAL OpenSSL::SSL Threads::Threads)
+             nodes/dns nodes/hospital nodes/pdf PRIVATE_DEPS storage/files EXTERNAL OpenSSL::SSL Threads::Threads)
 vigie_module(nodes/client DEPS messages/types config/settings nodes/link PRIVATE_DEPS messages/codec storage/files
              messages/workflow EXTERNAL cppzmq libzmq nlohmann_json::nlohmann_json PkgConfig::sodium)
 vigie_module(nodes/invitation DEPS messages/types PRIVATE_DEPS actors/core/room config/settings nodes/link)
@@ -188,11 +191,11 @@ vigie_program(vigie nodes/vigie DEPS nodes/vigie/console nodes/vigie/query nodes
 vigie_module(nodes/office/capacity FOLDERS replay DEPS messages/replies
              PRIVATE_DEPS actors/core/room actors/core/kpi messages/calendar config/zones
              EXTERNAL Threads::Threads PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
-vigie_module(nodes/office/sheets DEPS messages/types PRIVATE_DEPS messages/calendar
+vigie_module(nodes/office/sheets DEPS messages/types PRIVATE_DEPS messages/calendar messages/encoding
              EXTERNAL PkgConfig::utf8proc PkgConfig::zip PkgConfig::pugixml ${XLSXWRITER_LIBRARY} ${CSV_LIBRARY})
 vigie_module(nodes/office/tables FOLDERS cells columns layout review
              DEPS messages/replies messages/calendar nodes/office/sheets
-             PRIVATE_DEPS messages/codec messages/workflow config/settings config/zones
+             PRIVATE_DEPS messages/codec messages/encoding messages/workflow config/settings config/zones
              EXTERNAL PkgConfig::utf8proc PkgConfig::ical PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(nodes/office/service_report DEPS messages/replies nodes/office/sheets
              PRIVATE_DEPS messages/calendar config/zones messages/workflow
@@ -202,7 +205,8 @@ vigie_program(vigie-data nodes/vigie/data FOLDERS tables capacity research
                    nodes/vigie/common nodes/office/sheets nodes/office/tables nodes/audit ops/telemetry)
 
 # The web board: a client of the nodes that serves browsers.
-vigie_module(nodes/board/http DEPS messages/types config/settings EXTERNAL OpenSSL::SSL ZLIB::ZLIB)
+vigie_module(nodes/board/http DEPS messages/types config/settings
+             EXTERNAL OpenSSL::SSL ZLIB::ZLIB nlohmann_json::nlohmann_json)
 vigie_module(nodes/board/json DEPS messages/codec messages/schema messages/calendar messages/hl7 actors/core/views
              messages/workflow nodes/board/http
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json CapnProto::capnp-json PkgConfig::sodium)
@@ -239,7 +243,7 @@ set_target_properties(vigie_actors_core_room PROPERTIES UNITY_BUILD_BATCH_SIZE 2
 set_target_properties(vigie-board PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
 
 # `tested`: where the simulator and the randomised tests spend their time. `hot`: the rest of a command's path.
-set(tested messages_types messages_codec messages_clinical messages_identity messages_hl7
+set(tested messages_types messages_codec messages_encoding messages_clinical messages_identity messages_hl7
            actors_core_routing actors_core_room actors_core_replica
            actors_core_transport actors_host storage_journal storage_memory storage_wal
            messages_support actors_core_subscription nodes_office_capacity tests_sim tests_verify_linear)

@@ -30,6 +30,28 @@ std::optional<std::string> from_hex(std::string_view digits) {
   return bytes;
 }
 
+std::string to_base64(std::string_view bytes) {
+  constexpr int variant = sodium_base64_VARIANT_ORIGINAL;
+  std::string text(sodium_base64_encoded_len(bytes.size(), variant) - 1, '\0');
+  sodium_bin2base64(text.data(), text.size() + 1,
+                    reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size(), variant);
+  return text;
+}
+
+std::optional<std::string> from_base64(std::string_view text) {
+  // libsodium 1.0.18 reads a byte beyond ASCII as "/".
+  if (std::ranges::any_of(text, [](unsigned char c) { return c > '~'; })) return std::nullopt;
+  std::string bytes(text.size(), '\0');
+  std::size_t size = 0;
+  if (!text.empty() && sodium_base642bin(reinterpret_cast<unsigned char*>(bytes.data()),
+                                         bytes.size(), text.data(), text.size(), " \r\n", &size,
+                                         nullptr, sodium_base64_VARIANT_ORIGINAL) != 0) {
+    return std::nullopt;
+  }
+  bytes.resize(size);
+  return bytes;
+}
+
 std::string lower_case(std::string_view text) {
   std::string result(text);
   for (char& c : result) {

@@ -1,8 +1,7 @@
 // Text helpers that know nothing of the domain. They work on bytes and leave all but ASCII as it
 // is.
 //
-// The module also provides fmt (<fmt/core.h>). The SDK's modules must not call it, because programs
-// that use the SDK do not link it.
+// The module also provides fmt (<fmt/core.h>).
 #pragma once
 
 #include <charconv>
@@ -21,6 +20,11 @@ std::string to_hex(std::span<const unsigned char> bytes);
 std::optional<std::string> from_hex(std::string_view digits);
 /// Fills `bytes`. Returns false unless the digits are valid and have exactly that size.
 bool from_hex(std::string_view digits, std::span<unsigned char> bytes);
+
+/// RFC 4648 §4, with padding.
+std::string to_base64(std::string_view bytes);
+/// Skips spaces and line ends. Returns nothing if the rest is not Base64.
+std::optional<std::string> from_base64(std::string_view text);
 
 constexpr bool is_digit(char c) { return c >= '0' && c <= '9'; }
 constexpr bool is_upper(char c) { return c >= 'A' && c <= 'Z'; }

@@ -1,27 +1,14 @@
 #include "nodes/client/directory_parts.hpp"
 
-#include <sodium.h>
-
 #include <algorithm>
-#include <optional>
 
+#include "messages/support/text.hpp"
 #include "messages/types/base/limits.hpp"
 
 namespace vigie::client {
 namespace {
 
 constexpr std::size_t directory_bytes_max = limits::large_entry_bytes;  // as the codec
-
-std::optional<std::string> from_base64(std::string_view text) {
-  std::string bytes(text.size(), '\0');
-  std::size_t size = 0;
-  const int refused =
-      sodium_base642bin(reinterpret_cast<unsigned char*>(bytes.data()), bytes.size(), text.data(),
-                        text.size(), nullptr, &size, nullptr, sodium_base64_VARIANT_ORIGINAL);
-  if (refused != 0) return std::nullopt;
-  bytes.resize(size);
-  return bytes;
-}
 
 }  // namespace
 
@@ -37,7 +24,7 @@ Result<void> DirectoryParts::take(const DirectoryPart& part) {
     return {};
   }
   if (!bytes_.empty() && part.version != version_) return begin_anew();
-  const auto more = from_base64(part.part);
+  const auto more = support::from_base64(part.part);
   const bool fits = more && !more->empty() && part.offset == bytes_.size() &&
                     part.bytes <= directory_bytes_max &&
                     more->size() <= part.bytes - std::min(part.bytes, part.offset);

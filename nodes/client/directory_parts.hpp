@@ -17,7 +17,7 @@ struct DirectoryPart {
   std::size_t bytes = 0;   ///< of the whole
   std::size_t offset = 0;  ///< where this part begins
   std::string_view part;   ///< Base64
-  /// Checksum of all but the version and the keys; empty from an older node.
+  /// Checksum of all but the version and the keys.
   std::string_view content = {};
 };
 

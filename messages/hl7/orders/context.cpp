@@ -10,7 +10,6 @@
 #include "messages/hl7/orders/results.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/terms/free_text.hpp"
-#include "messages/hl7/text/base64.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/base/limits.hpp"
 
@@ -94,7 +93,7 @@ std::vector<Attachment> attachments_of(const Group& group) {
       item.label = document_label(group, segment->field(3));
       item.type = group.text(segment, 5, 2) + "^" + group.text(segment, 5, 3);
       item.content = group.text(segment, 5, 5);
-      const std::string bytes = from_base64(item.content).value_or(item.content);
+      const std::string bytes = support::from_base64(item.content).value_or(item.content);
       item.size_bytes = bytes.size();
       item.sha256 = support::to_hex(sha256({bytes}));
     }

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "messages/encoding/encoding.hpp"
 #include "messages/hl7/orders/coverage.hpp"
 #include "messages/hl7/orders/identity.hpp"
 #include "messages/hl7/orders/laterality.hpp"
@@ -40,7 +41,7 @@ bool needs_utf8(const OrderForm& form) {
                      form.history, form.weight, form.allergy, form.pregnancy, form.creatinine,
                      form.creatinine.empty() ? "" : form.creatinine_unit},
                     "");
-  return std::ranges::any_of(text, [](unsigned char c) { return c >= 0x80; });
+  return !encoding::is_ascii(text);
 }
 
 std::string echoed_text(const std::string& text) { return escape(text, {}, "\\.br\\"); }
@@ -50,7 +51,7 @@ void set_echo_fields(const OrderForm& form, Sealed& payload) {
   payload.sending_facility = "BOARD";
   payload.receiving_facility = "GUARD";
   payload.processing_id = "P";
-  if (needs_utf8(form)) payload.charset = name_of(Charset::utf8);
+  if (needs_utf8(form)) payload.charset = hl7::name_of(Charset::utf8);
   payload.pv1 = "PV1||E";
   payload.orc2 = payload.obr2 = escape(form.number, {});
   payload.orc12 = '^' + echoed_text(form.requester);

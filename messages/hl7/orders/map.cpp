@@ -119,12 +119,12 @@ bool is_version(std::string_view version) {
 /// What the message says itself: sent again, it is the same, whatever came meanwhile.
 std::string_view charset_in(const Message& message) {
   if (message.is_beyond_ascii()) {
-    return name_of(message.charset());
+    return hl7::name_of(message.charset());
   }
   const auto said = charset_named(message.msh().field(18), message.separators().repetition);
   // Many systems say so whatever else they write.
   const bool tells = said && *said != Charset::utf8 && *said != Charset::ascii;
-  return tells ? name_of(*said) : std::string_view();
+  return tells ? hl7::name_of(*said) : std::string_view();
 }
 
 void seal_header(const Message& message, const Feed& feed, Sealed& out) {
@@ -136,7 +136,7 @@ void seal_header(const Message& message, const Feed& feed, Sealed& out) {
   out.processing_id = field(11);
   out.profile = field(21);
   out.charset = charset_in(message);
-  if (out.charset.empty() && feed.written) out.feed_charset = name_of(*feed.written);
+  if (out.charset.empty() && feed.written) out.feed_charset = hl7::name_of(*feed.written);
   out.repertoire = repertoire_stamp(out.charset, feed.charset, feed.repertoire_max);
 }
 

@@ -137,7 +137,7 @@ struct Known {
       patient.who.ipp = own == wanted.order.request.patient_key ? wanted.patient.who.ipp : "?";
     if (const std::string& ins = wanted.patient.ins; !ins.empty() && sealed.former.contains(ins))
       patient.ins = ins;  // it has been replaced since
-    // Below level 9, what is said of it after its protocol stands in the sealed text alone.
+    // In a record from below level 9, a change after the protocol is only in the payload.
     const std::string& first = about.request.procedure;
     const std::string& last = sealed.procedure.empty() ? first : sealed.procedure;
     Request request;

@@ -16,7 +16,7 @@
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/hl7/terms/field_labels.hpp"
 #include "messages/hl7/terms/free_text.hpp"
-#include "messages/hl7/text/base64.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -290,7 +290,7 @@ void add_viewer(Coverage& coverage) {
   for (const Segment* obx : group.observations(viewer_code)) {
     const std::string content =
         group.text(obx, 2) == "ED" ? group.text(obx, 5, 5) : group.text(obx, 5, 0);
-    const auto address = from_base64(content);
+    const auto address = support::from_base64(content);
     const bool is_printable =
         address && is_utf8(*address) && std::none_of(address->begin(), address->end(), is_control);
     coverage.show("viewer", is_printable ? *address : content, obx, {5});

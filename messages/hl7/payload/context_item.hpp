@@ -53,7 +53,7 @@ struct ContextItem {
   bool is(ItemStatus status) const { return (statuses >> static_cast<int>(status) & 1) != 0; }
   void set(ItemStatus status) { statuses |= 1u << static_cast<int>(status); }
   void clear(ItemStatus status) { statuses &= ~(1u << static_cast<int>(status)); }
-  /// The same code and stored_text(), which is all that a released node keeps of an item.
+  /// The same code and stored_text(), which is all that a payload without layouts has of an item.
   bool operator==(const ContextItem& other) const;
 };
 using ContextItems = std::vector<ContextItem>;
@@ -93,7 +93,7 @@ inline bool is_side_warning(const ContextItem& item) {
 /// A quick test: false proves that neither stored_text() begins with the other.
 bool may_start_alike(const ContextItem& a, const ContextItem& b);
 
-/// The French sentence of the payload, the JSON and the SDK. Released programs parse it.
+/// The French sentence of the payload, the JSON and the SDK. Stored payloads fix its wording.
 std::string stored_text(const ContextItem& item);
 /// For a screen. Only Vigie's own words and one-word answers follow the language.
 std::string sentence_of(const ContextItem& item, Language language = Language::french);
@@ -102,7 +102,7 @@ std::string item_time_text(const ContextItem& item, Language language = Language
 /// An HL7 time as ContextItem::time; empty if it is none.
 std::string item_time(std::string_view timestamp);
 
-/// The words of stored sentences, for released_item().
+/// The words of stored sentences, for parse_sentence().
 struct RemarkLabels {
   std::string_view code, french, english, stored = french;
 };

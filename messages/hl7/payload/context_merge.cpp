@@ -56,7 +56,7 @@ bool is_about(const ContextItem& item, const ContextItem& subject) {
              .starts_with(stored_text(subject).append(before_detail));
 }
 
-/// A form and a released payload have their details in the text.
+/// A form and a payload without layouts have their details in the text.
 void withdraw(ContextItem& old, const ContextItem& newer) {
   if (old.text.starts_with(newer.text + std::string(before_detail))) {
     old.details.insert(old.details.begin(),
@@ -161,8 +161,11 @@ void sort_by_importance(std::vector<ContextItem>& items) {
 }
 
 bool is_later_observation(const ContextItem& item, const std::vector<ContextItem>& known) {
+  // As in survives(): only a plain measurement leaves a later one as it is.
+  const bool spares_later = !accumulates(item) && !is_taken_back(item);
   return !observed_at(item).empty() && std::ranges::all_of(known, [&](const ContextItem& old) {
-    return !has_same_label(old, item) || was_observed_before(old, item);
+    return !has_same_label(old, item) || was_observed_before(old, item) ||
+           (spares_later && was_observed_before(item, old));
   });
 }
 

@@ -107,7 +107,7 @@ std::string layout_of(const ContextItem& item, std::string_view line) {
 ContextItem read_item(const std::string& code, const std::string& line, std::string_view& layouts) {
   ContextItem item{code};
   LayoutReader{line, layouts}.read(item, 0);
-  if (stored_text(item) != line) item = released_item(code, line);
+  if (stored_text(item) != line) item = parse_sentence(code, line);
   return item;
 }
 

@@ -1,7 +1,7 @@
 // What Vigie itself says in an order: REMARK(name, item code, French, English[, stored French]).
 // Each {} is a quoted item. A remark without a code is a part of another one.
-// Rows are stored by number, so append. Released programs recognise the stored French: to reword a
-// remark, move its French to the last column. released_item() takes the first row that fits.
+// Rows are stored by number, so append. Stored payloads have the French: to reword a
+// remark, move its French to the last column. parse_sentence() takes the first row that fits.
 REMARK(none, "", "", "")
 REMARK(quote, "", "{}", "{}")
 REMARK(list, "", " ; ", "; ")  // this and the next: separators of any number of items

@@ -178,7 +178,7 @@ bool put_context(std::string& out, const ContextItems& items, std::size_t reserv
     out.append("ctx.").append(items[i].code).append("=").append(*kept[i]) += '\n';
     const std::string line = from_one_line(*kept[i]);
     layouts.push_back(is_whole ? layout_of(items[i], line)
-                               : layout_of(released_item(items[i].code, line), line));
+                               : layout_of(parse_sentence(items[i].code, line), line));
   }
   return cut;
 }

@@ -11,8 +11,8 @@
 #include "messages/hl7/reports/report_order.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/free_text.hpp"
-#include "messages/hl7/text/base64.hpp"
 #include "messages/hl7/text/charset.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/exam.hpp"
 
 namespace vigie::hl7 {
@@ -414,7 +414,7 @@ class CdaWriter {
     const std::string bytes =
         is_pdf ? document_.pdf : decode(std::string(text) + details(), Charset::utf8).text;
     body.add_text(
-        "text", to_base64(bytes),
+        "text", support::to_base64(bytes),
         {{"mediaType", is_pdf ? "application/pdf" : "text/plain"}, {"representation", "B64"}});
   }
 

@@ -13,9 +13,9 @@
 #include "messages/hl7/reports/split_report.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/side_words.hpp"
-#include "messages/hl7/text/base64.hpp"
 #include "messages/hl7/text/charset.hpp"
 #include "messages/hl7/text/spelling.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -180,7 +180,7 @@ class ReportWriter {
         .set(14, commits ? "AL" : "")
         .set(15, commits ? "ER" : "")
         .set(16, "FRA")
-        .set(17, name_of(charset_for(sealed_, feed_)))
+        .set(17, hl7::name_of(charset_for(sealed_, feed_)))
         .set(20, profile)
         .text();
   }
@@ -444,12 +444,13 @@ class ReportWriter {
     }
     const std::string bytes =
         content_.cda.empty() ? cda_document(sealed_, content_, feed_, whole_text()) : content_.cda;
-    std::string out = observation("ED", report_code, "", "^TEXT^XML^Base64^" + to_base64(bytes),
-                                  document_status())
-                          .set(8, abnormal_flag())
-                          .set(14, timestamp(content_.signed_at))
-                          .set(16, xcn(content_.reader))
-                          .text();
+    std::string out =
+        observation("ED", report_code, "", "^TEXT^XML^Base64^" + support::to_base64(bytes),
+                    document_status())
+            .set(8, abnormal_flag())
+            .set(14, timestamp(content_.signed_at))
+            .set(16, xcn(content_.reader))
+            .text();
     out += sender();
     const bool lacks_ins = feed_.cda_pdf && !bearer_of(sealed_).is_qualified();
     for (const auto& [code, label, is_default] : document_marks) {

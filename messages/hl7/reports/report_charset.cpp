@@ -28,12 +28,11 @@ ReportContent with_texts_spelled(ReportContent content, const Sealed& sealed, Ch
 
 std::string encode_message(std::string_view message, Charset charset) {
   if (charset == Charset::utf8) return encode(message, charset);
-  const auto is_ascii = [](char c) { return static_cast<unsigned char>(c) < 0x80; };
   std::string out;
   out.reserve(message.size());
   while (!message.empty()) {
     const std::string_view value = message.substr(0, message.find_first_of("|^~\\&\r"));
-    if (std::all_of(value.begin(), value.end(), is_ascii)) {
+    if (encoding::is_ascii(value)) {
       out += value;
     } else {
       out += escape(spelled(value, repertoire_of(charset)), Separators{});

@@ -20,9 +20,9 @@ inline constexpr std::string_view disputed_side_warning =
 /// code^text^scheme, with a neutral text if it names a side.
 std::string without_side(const std::string& procedure);
 
-/// The hospital's newest side, unless it is disputed. While the cluster runs older rules the room
-/// keeps the first one, so the room's side counts only where the payload has none and OBR-4 does
-/// not contradict it.
+/// The hospital's newest side, unless it is disputed. A record from an old level has the first
+/// side, so the room's side counts only where the payload has none and OBR-4 does not contradict
+/// it.
 Side side_to_report(const Sealed& sealed, const ReportContent& content);
 /// "L^Gauche^HL70495", with `separator` between the parts; empty for Side::none.
 std::string side_field(Side side, char separator);

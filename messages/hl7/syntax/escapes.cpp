@@ -1,5 +1,6 @@
 // HL7's escape sequences, in both directions. Declared in message.hpp.
 #include <algorithm>
+#include <bit>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -45,6 +46,7 @@ std::vector<std::string> take_hex_escapes(std::string_view& raw, char escape) {
 
 /// Many senders write a character's Unicode number: \X00E9\, \X0153\, \X2265\. Read as bytes, that
 /// is a control character, or a space or a quote, which no sender needs to escape.
+/// Two bytes are too few for a detector.
 bool is_utf16_escape(std::string_view bytes) {
   if (bytes.size() % 2 != 0) {
     return false;
@@ -58,50 +60,19 @@ bool is_utf16_escape(std::string_view bytes) {
          std::any_of(bytes.begin(), bytes.end(), is_unusual);
 }
 
-void append_code_point(std::string& out, std::uint32_t point) {
-  const int more = point < 0x80 ? 0 : point < 0x800 ? 1 : point < 0x10000 ? 2 : 3;
-  constexpr std::uint32_t leads[] = {0, 0xC0, 0xE0, 0xF0};
-  out.push_back(static_cast<char>(leads[more] | point >> (6 * more)));
-  for (int i = more - 1; i >= 0; --i) {
-    out.push_back(static_cast<char>(0x80 | (point >> (6 * i) & 0x3F)));
-  }
-}
-
-std::string text_of_utf16(std::string bytes) {
+/// Without a byte order mark, \XE800\ is little-endian: "è", not a private character.
+std::string text_of_utf16(std::string_view bytes) {
   const std::uint32_t first = utf16_unit(bytes, 0);
   const bool is_little_endian = first == 0xFFFE || (first % 256 == 0 && first >= 0x0A00);
-  for (std::size_t i = 0; is_little_endian && i < bytes.size(); i += 2) {
-    std::swap(bytes[i], bytes[i + 1]);
-  }
-  std::string out;
-  for (std::size_t i = 0; i < bytes.size(); i += 2) {
-    std::uint32_t point = utf16_unit(bytes, i);
-    if (is_surrogate_pair(bytes, i)) {
-      i += 2;
-      point = 0x10000 + ((point & 0x3FF) << 10) + (utf16_unit(bytes, i) & 0x3FF);
-    } else if (point >= 0xD800 && point < 0xE000) {
-      point = 0xFFFD;
-    }
-    if (point != 0xFEFF) {
-      append_code_point(out, point);
-    }
-  }
-  return out;
+  return encoding::decode_utf16(bytes, is_little_endian ? std::endian::little : std::endian::big);
 }
 
 /// Each well-formed UTF-8 sequence as such, any other byte in the message's one-byte set.
 std::string text_of_bytes(std::string_view bytes, Charset charset) {
   const Charset one_byte = charset == Charset::latin9 ? charset : Charset::windows1252;
   std::string out;
-  while (!bytes.empty()) {
-    const auto lead = static_cast<unsigned char>(bytes.front());
-    const std::string_view sequence = bytes.substr(0, lead < 0xC0   ? 1
-                                                      : lead < 0xE0 ? 2
-                                                      : lead < 0xF0 ? 3
-                                                                    : 4);
-    const bool is_whole = is_utf8(sequence);
-    out += is_whole ? std::string(sequence) : decode(bytes.substr(0, 1), one_byte).text;
-    bytes.remove_prefix(is_whole ? sequence.size() : 1);
+  for (const std::string& part : support::split(bytes, {"\0", 1})) {
+    out += encoding::decode_mixed(part, one_byte).text;
   }
   return out;
 }

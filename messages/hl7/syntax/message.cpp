@@ -170,8 +170,7 @@ Checked<Message> Message::parse(std::string_view frame, std::optional<Charset> o
   out.separators_ = *separators;
   out.charset_ = decoded.charset;
   out.bad_charset_ = decoded.bad;
-  out.beyond_ascii_ = std::any_of(decoded.text.begin(), decoded.text.end(),
-                                  [](char c) { return static_cast<unsigned char>(c) >= 0x80; });
+  out.beyond_ascii_ = !encoding::is_ascii(decoded.text);
   out.buffer_ = std::make_unique<const std::string>(
       with_continuations(std::move(decoded.text), separators->field));
   std::string_view rest = *out.buffer_;

@@ -6,6 +6,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "messages/encoding/encoding.hpp"
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/support/text.hpp"
 
@@ -28,17 +29,16 @@ constexpr const char* common_french =
     "la les un une mon ma mes est et je";
 
 bool is_ascii(char c) { return static_cast<unsigned char>(c) < 0x80; }
-bool is_continuation(char c) { return (static_cast<unsigned char>(c) & 0xc0) == 0x80; }
 
 /// An accent adds next to nothing for an attacker, and libzxcvbn would count its two bytes.
 std::string without_accents(std::string_view text) {
   std::string out;
-  for (std::size_t at = 0, size = 1; at < text.size(); at += size) {
-    for (size = 1; at + size < text.size() && is_continuation(text[at + size]);) ++size;
-    const std::string_view character = text.substr(at, size);
+  while (!text.empty()) {
+    const std::string_view character = text.substr(0, encoding::first_character(text).size);
     const std::string plain =
-        is_ascii(text[at]) ? "" : support::lower_case(hl7::capitals(character));
-    if (text[at] != '\0') out += plain.empty() ? std::string(character) : plain;
+        is_ascii(text.front()) ? "" : support::lower_case(hl7::capitals(character));
+    if (text.front() != '\0') out += plain.empty() ? std::string(character) : plain;
+    text.remove_prefix(character.size());
   }
   return out;
 }
@@ -58,8 +58,8 @@ std::string on_qwerty(const std::string& text) {
 /// The length of `word` at the start of `text`, or 0. An accented letter matches any vowel or c.
 std::size_t match_length(std::string_view word, std::string_view text) {
   std::size_t length = 0;
-  for (const char c : word) {
-    if (is_continuation(c)) continue;
+  for (; !word.empty(); word.remove_prefix(encoding::first_character(word).size)) {
+    const char c = word.front();
     if (length == text.size()) return 0;
     const char typed = text[length++];
     const bool may_have_accent = std::string_view("aceiou").find(typed) != std::string_view::npos;
@@ -95,9 +95,8 @@ void add_words(std::vector<std::string>& words, const std::string& text) {
 }  // namespace
 
 bool has_password_length(std::string_view password) {
-  const auto continuations = std::ranges::count_if(password, is_continuation);
   return password.size() <= password_bytes_max &&
-         password.size() - static_cast<std::size_t>(continuations) >= password_characters_min;
+         encoding::character_count(password) >= password_characters_min;
 }
 
 double password_bits(std::string_view password, const std::vector<std::string>& context) {

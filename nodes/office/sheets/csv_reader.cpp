@@ -1,48 +1,22 @@
 #include <csv.h>
-#include <iconv.h>
 
 #include <algorithm>
 #include <utility>
 
+#include "messages/encoding/encoding.hpp"
 #include "messages/support/text.hpp"
-#include "messages/types/base/utf8.hpp"
 #include "nodes/office/sheets/formats.hpp"
 #include "nodes/office/sheets/table.hpp"
 
 namespace vigie::sheets {
 namespace {
 
-/// Nothing: `bytes` are not in that encoding.
-std::optional<std::string> as_utf8(std::string_view bytes, const char* encoding) {
-  const iconv_t converter = ::iconv_open("UTF-8", encoding);
-  if (reinterpret_cast<std::intptr_t>(converter) == -1) return std::nullopt;
-  std::string text(3 * bytes.size(), '\0');
-  char* from = const_cast<char*>(bytes.data());  // iconv() does not write there
-  char* to = text.data();
-  std::size_t from_left = bytes.size(), to_left = text.size();
-  ::iconv(converter, &from, &from_left, &to, &to_left);
-  ::iconv_close(converter);
-  if (from_left > 0) return std::nullopt;
-  text.resize(text.size() - to_left);
-  return text;
-}
-
-/// Almost any bytes are valid Windows-1252. These would give wrong names: "é", "è" and "ç" of
-/// Excel's MS-DOS and Macintosh formats, and those of UTF-8 in a file that mixes two encodings.
-bool has_other_accents(std::string_view bytes) {
-  return bytes.find_first_of("\x82\x87\x8e") != std::string_view::npos ||
-         bytes.contains("\xc3\xa9") || bytes.contains("\xc3\xa8");
-}
-
-std::optional<std::string> decoded_text(std::string_view bytes) {
-  if (bytes.starts_with("\xff\xfe") || bytes.starts_with("\xfe\xff")) {
-    return as_utf8(bytes, "UTF-16");
-  }
-  const std::size_t size = bytes.size();
-  while (bytes.starts_with("\xef\xbb\xbf")) bytes.remove_prefix(3);
-  if (is_utf8(bytes)) return std::string(bytes);
-  if (bytes.size() < size || has_other_accents(bytes)) return std::nullopt;
-  return as_utf8(bytes, "WINDOWS-1252");
+/// Almost any bytes are valid Windows-1252, and no detector tells it from Excel's MS-DOS and
+/// Macintosh formats. Their "é", "è" and "ç", and UTF-8 in a mixed file, come out as these
+/// characters.
+bool is_garbled(std::string_view text) {
+  constexpr std::string_view traces[] = {"‚", "‡", "Ž", "Ã©", "Ã¨", "ï»¿"};
+  return std::ranges::any_of(traces, [&](std::string_view trace) { return text.contains(trace); });
 }
 
 /// libcsv reports both characters of CR LF as the end of a row.
@@ -145,8 +119,8 @@ char separator_of(std::string_view text, const IsHeading& is_heading) {
 }  // namespace
 
 Workbook read_csv(std::string_view bytes, const IsHeading& is_heading) {
-  auto text = decoded_text(bytes);
-  if (!text || text->contains('\0')) {
+  auto [name, text] = encoding::decode_unlabelled(bytes);
+  if (!text || (name == "Windows-1252" && is_garbled(*text))) {
     return unreadable(
         {"the file is neither a workbook nor text in UTF-8 or Windows-1252; save it as .xlsx or "
          "as \"CSV UTF-8\"",

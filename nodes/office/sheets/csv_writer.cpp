@@ -6,6 +6,7 @@
 #include <charconv>
 #include <cmath>
 
+#include "messages/encoding/encoding.hpp"
 #include "messages/support/text.hpp"
 #include "nodes/office/sheets/table.hpp"
 
@@ -36,10 +37,11 @@ bool may_be_date(std::string_view text) {
 /// True for "18h00", and for a text that begins with a Latin, Greek or Cyrillic letter.
 bool is_read_as_text(std::string_view text) {
   if (may_be_date(text)) return false;
-  const auto first = static_cast<unsigned char>(text.front());
+  const char32_t first = encoding::first_character(text).code;
   const bool is_hour =
       text.size() == 5 && text.find_first_not_of("0123456789") == 2 && text[2] == 'h';
-  return is_hour || (first < 0x80 ? std::isalpha(first) != 0 : first >= 0xc3 && first <= 0xd3);
+  return is_hour || support::is_upper(text.front()) || support::is_lower(text.front()) ||
+         (first >= U'À' && first <= U'\u04FF');
 }
 
 bool needs_mark(std::string_view text, CsvStyle style) {

@@ -7,6 +7,7 @@
 
 #include <sstream>
 
+#include "messages/encoding/encoding.hpp"
 #include "messages/hl7/text/charset.hpp"
 
 namespace vigie::pacs {
@@ -18,9 +19,9 @@ DcmTagKey key_of(imaging::Tag tag) {
 
 /// Declares a character set only if needed, and prefers Latin-1, because an older PACS lacks UTF-8.
 bool put_text(DcmDataset& identifier, const DcmTagKey& key, std::string text) {
-  const std::string latin1 = hl7::encode(text, hl7::Charset::latin1);
+  const std::string latin1 = hl7::encode(text, encoding::Charset::latin1);
   if (latin1 != text) {
-    const bool is_latin1 = hl7::decode(latin1, hl7::Charset::latin1).text == text;
+    const bool is_latin1 = encoding::decode(latin1, encoding::Charset::latin1).text == text;
     identifier.putAndInsertString(DCM_SpecificCharacterSet,
                                   is_latin1 ? "ISO_IR 100" : "ISO_IR 192");
     if (is_latin1) text = latin1;
@@ -34,12 +35,12 @@ std::string utf8_of(const std::string& bytes, DcmDataset& response, const char* 
   std::string declared, text;
   response.findAndGetOFStringArray(DCM_SpecificCharacterSet, declared);
   // DCMTK 3.6.7 lacks Latin-9, and senders of "Latin-1" use the Windows code of the letter Œ.
-  if (declared.ends_with("IR 203")) return hl7::decode(bytes, hl7::Charset::latin9).text;
+  if (declared.ends_with("IR 203")) return encoding::decode(bytes, encoding::Charset::latin9).text;
   DcmSpecificCharacterSet converter;
   const bool is_converted = declared != "ISO_IR 100" &&
                             converter.selectCharacterSet(declared).good() &&
                             converter.convertString(bytes, text, delimiters).good();
-  return is_converted ? text : hl7::decode(bytes, hl7::Charset::windows1252).text;
+  return is_converted ? text : encoding::decode(bytes, encoding::Charset::windows1252).text;
 }
 
 }  // namespace

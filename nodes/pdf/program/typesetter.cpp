@@ -7,6 +7,7 @@
 #include <cstdio>
 
 #include "actors/core/delivery/printed_report.hpp"
+#include "messages/encoding/encoding.hpp"
 
 namespace vigie::pdf {
 namespace {
@@ -156,8 +157,8 @@ std::vector<TextLine> Typesetter::lines(const std::string& text, TextStyle style
   const std::vector<std::size_t> marks = take_highlights(all);
   std::vector<TextLine> out;
   for (std::size_t begin = 0;;) {
-    std::size_t end = std::min(begin + piece_bytes, all.size());
-    while (end < all.size() && (all[end] & 0xC0) == 0x80) ++end;
+    const std::size_t end =
+        begin + encoding::truncate(std::string_view(all).substr(begin), piece_bytes).size();
     const Layout layout = layout_of(context_.get(), all.substr(begin, end - begin), style);
     highlight(layout, marks, begin, end, style);
     pango_layout_set_wrap(layout.get(), PANGO_WRAP_WORD_CHAR);

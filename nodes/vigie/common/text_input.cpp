@@ -4,7 +4,8 @@
 #include <sstream>
 #include <utility>
 
-#include "messages/hl7/text/charset.hpp"
+#include "messages/encoding/encoding.hpp"
+#include "messages/hl7/terms/codes.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/base/limits.hpp"
 #include "messages/types/exam_number.hpp"
@@ -34,15 +35,8 @@ bool is_known_code(std::string_view word) {
 }  // namespace
 
 std::string_view encoding_of(std::string_view bytes) {
-  if (bytes.starts_with("\xff\xfe") || bytes.starts_with("\xfe\xff")) return "UTF-16";
-  const auto zeros = static_cast<std::size_t>(std::count(bytes.begin(), bytes.end(), '\0'));
-  if (zeros > 0) return zeros >= bytes.size() / 4 ? "UTF-16" : "binaire";
-  if (hl7::is_utf8(bytes)) return "UTF-8";
-  const bool is_windows = std::any_of(bytes.begin(), bytes.end(), [](char c) {
-    const auto byte = static_cast<unsigned char>(c);
-    return byte >= 0x80 && byte < 0xa0;  // controls in Latin-1, which nobody types
-  });
-  return is_windows ? "Windows-1252" : "Latin-1";
+  const encoding::Detected detected = encoding::decode_unlabelled(bytes);
+  return detected.text ? detected.name : "binaire";
 }
 
 std::string plain(std::string_view text) {
@@ -85,25 +79,8 @@ std::string without_last_end(std::string text) {
 }
 
 std::string slug(std::string_view name) {
-  static constexpr std::pair<std::string_view, char> accents[] = {
-      {"é", 'e'}, {"è", 'e'}, {"ê", 'e'}, {"ë", 'e'}, {"à", 'a'}, {"â", 'a'}, {"ç", 'c'},
-      {"î", 'i'}, {"ï", 'i'}, {"ô", 'o'}, {"ù", 'u'}, {"û", 'u'}, {"É", 'e'}, {"È", 'e'}};
-  std::string out;
-  while (!name.empty()) {
-    const auto* accent = std::find_if(std::begin(accents), std::end(accents),
-                                      [&](const auto& a) { return name.starts_with(a.first); });
-    char c = name.front();
-    name.remove_prefix(accent == std::end(accents) ? 1 : accent->first.size());
-    if (accent != std::end(accents)) c = accent->second;
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-    const bool plain = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9');
-    if (plain) {
-      out += c;
-    } else if (!out.empty() && out.back() != '-') {
-      out += '-';
-    }
-  }
-  while (!out.empty() && out.back() == '-') out.pop_back();
+  std::string out = support::lower_case(hl7::capitals(name));
+  std::ranges::replace(out, ' ', '-');
   return out;
 }
 

@@ -10,8 +10,7 @@
 
 namespace vigie::cli {
 
-/// "UTF-8" when `bytes` are; else what they probably are: "UTF-16", "Latin-1", "Windows-1252",
-/// "binaire".
+/// "UTF-8" when `bytes` are; else what they probably are: "UTF-16", "Windows-1252", "binaire".
 std::string_view encoding_of(std::string_view bytes);
 
 /// UTF-8 text with lines ended by '\n' alone, whatever ended them, and without a byte-order mark.

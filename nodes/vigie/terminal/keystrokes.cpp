@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "messages/hl7/text/charset.hpp"
+#include "messages/encoding/encoding.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -41,16 +41,6 @@ wchar_t key_of(std::string_view sequence) {
     if (sent == sequence) return key;
   }
   return 0;
-}
-
-/// How many bytes the sign has that begins with `first`.
-std::size_t sign_bytes(unsigned char first) { return first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : 2; }
-
-wchar_t decoded(std::string_view sign) {
-  const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(sign[i]); };
-  auto code = static_cast<wchar_t>(byte(0) & (0xff >> (sign.size() + 1)));
-  for (std::size_t i = 1; i < sign.size(); ++i) code = (code << 6) | (byte(i) & 0x3f);
-  return code;
 }
 
 }  // namespace
@@ -116,16 +106,14 @@ std::size_t KeystrokeDecoder::sequence(bool silent, std::vector<Keystroke>& out)
 }
 
 std::size_t KeystrokeDecoder::sign(bool silent, std::vector<Keystroke>& out) const {
-  const std::size_t size = sign_bytes(static_cast<unsigned char>(held_.front()));
-  const std::string_view begun = std::string_view(held_).substr(0, size);
-  if (begun.size() < size && !silent) return 0;
-  if (!hl7::is_utf8(begun)) {
+  const encoding::Character character = encoding::first_character(held_);
+  if (character.is_incomplete && !silent) return 0;
+  if (!character.is_valid) {
     out.push_back({Keystroke::Kind::foreign});
-    return 1;
+  } else if (character.code >= 0xa0) {
+    out.push_back({Keystroke::Kind::key, static_cast<wchar_t>(character.code)});
   }
-  const wchar_t code = decoded(begun);
-  if (code >= 0xa0) out.push_back({Keystroke::Kind::key, code});
-  return size;
+  return character.size;
 }
 
 }  // namespace vigie::cli

@@ -57,5 +57,14 @@ TEST(Timestamps, InvalidTimesAreRefused) {
   }
 }
 
+TEST(Base64, SkipsLineEndsAndRefusesAnythingElse) {
+  EXPECT_EQ(to_base64("Zoé"), "Wm/DqQ==");
+  EXPECT_EQ(from_base64("Wm/D\r\n qQ==\n"), "Zoé");
+  EXPECT_EQ(from_base64(to_base64("")), "");
+  for (const char* text : {"Wm/DqQ", "Wm/DqQ==Wm/D", "https://", "Zoé"}) {
+    EXPECT_FALSE(from_base64(text)) << text;
+  }
+}
+
 }  // namespace
 }  // namespace vigie::support

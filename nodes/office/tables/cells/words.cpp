@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "messages/encoding/encoding.hpp"
 #include "messages/support/text.hpp"
 
 namespace vigie::tables {
@@ -77,10 +78,8 @@ std::string counted(std::size_t count, std::string_view one, std::string_view se
 }
 
 std::string excerpt(std::string_view text) {
-  std::size_t size = 60;
-  if (text.size() <= size) return std::string(text);
-  while ((text[size] & 0xc0) == 0x80) --size;
-  return std::string(text.substr(0, size)) + "…";
+  const std::string start(encoding::truncate(text, 60));
+  return start.size() == text.size() ? start : start + "…";
 }
 
 }  // namespace vigie::tables

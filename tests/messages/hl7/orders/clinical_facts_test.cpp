@@ -133,7 +133,7 @@ TEST(ClinicalFacts, OtherInformationIsInWordsAndHasNoAddress) {
                    "Téléphone du contact : 0600000002",
                    "Information de l'établissement : agité TA 18^10"}));
   EXPECT_TRUE(clinical::compare(facts_in(knee_order()), facts_in(order)).empty());
-  EXPECT_EQ(readable_text(released_item("other", "Séjour (PV1-43) : ^^^^^^^^2 rue Haute")), "");
+  EXPECT_EQ(readable_text(parse_sentence("other", "Séjour (PV1-43) : ^^^^^^^^2 rue Haute")), "");
 }
 
 TEST(ClinicalFacts, APrivateSegmentShowsEveryValue) {

@@ -237,7 +237,7 @@ TEST(Context, ALaterMessageNeverErasesAnAllergy) {
   EXPECT_EQ(allergies("IAM|1||^Latex|||D"), Texts{"Latex" + withdrawn + ", sévère, choc"});
   EXPECT_EQ(allergies("IAM|1||^Kiwi|||D"), (Texts{"Latex, sévère, choc", "Kiwi" + withdrawn}));
   EXPECT_EQ(allergies("AL1|1||\"\""), Texts{"Latex, sévère, choc" + withdrawn});
-  EXPECT_EQ(texts(after({released_item("allergy", "Latex" + withdrawn)}, known), "allergy"),
+  EXPECT_EQ(texts(after({parse_sentence("allergy", "Latex" + withdrawn)}, known), "allergy"),
             Texts{"Latex, sévère, choc"});
 }
 

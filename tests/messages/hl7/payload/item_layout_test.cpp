@@ -103,7 +103,7 @@ TEST_F(ItemLayout, EveryRemarkOfAReleasedPayloadIsRecognised) {
   for (std::size_t i = 0; i < remark_labels().size(); ++i) {
     ContextItem one = remark_item(static_cast<Remark>(i), "a", "b", "c", "d");
     if (one.code.empty()) continue;
-    EXPECT_EQ(released_item(one.code, stored_text(one)).remark, one.remark) << stored_text(one);
+    EXPECT_EQ(parse_sentence(one.code, stored_text(one)).remark, one.remark) << stored_text(one);
   }
 }
 
@@ -111,7 +111,7 @@ TEST_F(ItemLayout, ABracketLikeAFieldNumberHidesNothing) {
   for (const std::string name : {"CIM-10", "GCS-15", "ORC-16"}) {
     const std::string question = "Porte un pacemaker. Score (" + name + ") : 12";
     for (const ContextItem& one :
-         {ContextItem{"question", question}, released_item("question", question)}) {
+         {ContextItem{"question", question}, parse_sentence("question", question)}) {
       Sealed payload;
       payload.context = {one};
       EXPECT_EQ(hazards_of(payload).size(), 1u) << question;

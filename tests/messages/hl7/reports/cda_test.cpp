@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "messages/hl7/reports/report.hpp"
-#include "messages/hl7/text/base64.hpp"
+#include "messages/support/text.hpp"
 #include "tests/messages/hl7/samples.hpp"
 
 namespace vigie::hl7 {
@@ -37,7 +37,7 @@ ReportContent signed_content(ReportEvent event = ReportEvent::validated) {
 std::string document_in(const Message& message) {
   for (const Segment& segment : message.segments()) {
     if (segment.name == "OBX" && message.text(&segment, 2) == "ED") {
-      return from_base64(message.text(&segment, 5, 5)).value_or("no Base64");
+      return support::from_base64(message.text(&segment, 5, 5)).value_or("no Base64");
     }
   }
   return {};
@@ -100,7 +100,8 @@ TEST(Cda, HasTheHeaderOfAFrenchReportAndItsText) {
         "<id root=\"1.2.3\"/>", "code=\"EMER\"", "<low value=\"20260314125000+0100\"/>"}) {
     EXPECT_NE(xml.find(part), std::string::npos) << part << "\n" << xml;
   }
-  EXPECT_EQ(from_base64(between(xml, "representation=\"B64\">", "<")), "Pas d'hémorragie.");
+  EXPECT_EQ(support::from_base64(between(xml, "representation=\"B64\">", "<")),
+            "Pas d'hémorragie.");
 }
 
 TEST(Cda, TextOfPeopleStaysText) {
@@ -207,7 +208,7 @@ std::string examined(const std::vector<std::string>& more = {}) {
       "TQ1||||||365^jours|20260314125000",
       "OBR||D55^^1.2.250.1.999.1^ISO||COMPLEMENT_POST_ACTE^^TLR_OBR_PROCEDURE",
       "OBX|1|ED|URL_PARTIELLE_VIEWER^^TLR_OBSERVATION||^TEXT^^Base64^" +
-          to_base64("https://images.example.org/view?studyUID=1.2.3"),
+          support::to_base64("https://images.example.org/view?studyUID=1.2.3"),
       "OBX|2|TX|APPAREIL_IMAGERIE^^TLR_OBSERVATION|1.1|SN42",
       "IPC|ACC9^^1.2.250.1.926^ISO"};
   done.insert(done.end(), more.begin(), more.end());
@@ -219,7 +220,7 @@ std::string shared(const std::string& sealed, const ReportContent& content = sig
   return document_in(parsed(build_report(sealed, content, feed).value()));
 }
 std::string body_of(const std::string& xml) {
-  return from_base64(between(xml, "representation=\"B64\">", "<")).value_or("no Base64");
+  return support::from_base64(between(xml, "representation=\"B64\">", "<")).value_or("no Base64");
 }
 bool holds(const std::string& text, const std::string& part) {
   return text.find(part) != text.npos;

@@ -73,6 +73,8 @@ TEST(CsvReader, FindsTheEncodingAndTheSeparator) {
                                 "a\0;\0b\0",
                                 8)),
             (Grid{{"a", "b"}}));
+  EXPECT_EQ(grid_in(std::string("a\0;\0\xe9\0", 6)), (Grid{{"a", "é"}}));
+  EXPECT_EQ(grid_in("a;\xab\xa0\xe9t\xe9\xa0\xbb").size(), 1U) << "its end is also valid UTF-8";
   EXPECT_EQ(workbook_in("title\r\n\r\na;b\r\n").sheets.at(0).rows.at(1).number, 3U);
 }
 

@@ -9,7 +9,7 @@ TEST(Typed, AnotherEncodingIsNamed) {
   using namespace std::string_view_literals;
   EXPECT_EQ(encoding_of("hématome, œdème"), "UTF-8");
   EXPECT_EQ(encoding_of("\xef\xbb\xbfh\xc3\xa9matome"), "UTF-8");
-  EXPECT_EQ(encoding_of("h\xe9matome"), "Latin-1");
+  EXPECT_EQ(encoding_of("h\xe9matome"), "Windows-1252");
   EXPECT_EQ(encoding_of("\x9c"
                         "d\xe8me"),
             "Windows-1252");

@@ -1,4 +1,4 @@
-// Reads the sentence of a released program from its end. The hospital's text can look like any part
+// Parses an item's stored French sentence, from its end. The hospital's text can look like any part
 // of a sentence, so each part is only looked for in the kinds of item that can have it.
 #include <algorithm>
 #include <utility>
@@ -110,7 +110,7 @@ void take_label(ContextItem& item) {
 
 }  // namespace
 
-ContextItem released_item(const std::string& code, const std::string& line) {
+ContextItem parse_sentence(const std::string& code, const std::string& line) {
   ContextItem item{code, line};
   take_status(earlier_mark, ItemStatus::earlier, item);
   take_status(former_side_mark, ItemStatus::former_side, item);
