@@ -1,66 +1,84 @@
 #include "nodes/client/history.hpp"
 
 #include <fcntl.h>
+#include <fmt/core.h>
 #include <unistd.h>
 
-#include <array>
 #include <cerrno>
-#include <charconv>
 #include <cstring>
+#include <nlohmann/json.hpp>
 #include <utility>
 
-#include "messages/support/text.hpp"
 #include "nodes/client/sight.hpp"
 
 namespace vigie::client {
+namespace {
+
+using HistoryJson = nlohmann::ordered_json;
+
+std::string hex_id(std::uint64_t value) { return fmt::format("{:016x}", value); }
+HistoryJson epoch_json(const Epoch& epoch) {
+  return HistoryJson::array({epoch.origin, epoch.index});
+}
+HistoryJson order_json(const OrderKey& key) {
+  return HistoryJson::array({key.legal_entity.value, key.authority, key.number});
+}
 
 /// What of each command is evidence; the others have a name only.
 struct CommandFields {
-  History& out;
+  HistoryJson& line;
 
   template <class C>
   void operator()(const C& command) const {
-    if constexpr (requires { command.exam.value; }) out.number("exam", command.exam.value);
+    if constexpr (requires { command.exam.value; }) line["exam"] = command.exam.value;
     if constexpr (requires { command.exam.key; }) reference(command.exam);
-    if constexpr (requires { command.epoch.index; }) out.epoch(command.epoch);
-    if constexpr (requires { command.report.value; }) out.hex("report", command.report.value);
+    if constexpr (requires { command.epoch.index; }) line["epoch"] = epoch_json(command.epoch);
+    if constexpr (requires { command.report.value; }) line["report"] = hex_id(command.report.value);
     if constexpr (requires { command.report.value; } && requires { command.text; }) {
-      out.hex("text", text_hash(command.text));
+      line["text"] = hex_id(text_hash(command.text));
     }
-    if constexpr (requires { command.urgency; }) out.text("urgency", name_of(command.urgency));
+    if constexpr (requires { command.urgency; }) line["urgency"] = name_of(command.urgency);
   }
   void operator()(const Attach& command) const {
-    out.number("person", command.person.value);
-    out.text("role", name_of(command.role));
-    out.number("site", command.site.value);
+    line["person"] = command.person.value;
+    line["role"] = name_of(command.role);
+    line["site"] = command.site.value;
   }
   void operator()(const Submit& command) const {
-    out.text("message", command.message_id);
-    out.key("orders");
-    out.lines_ += '[';
-    for (const Request& r : command.requests) {
-      if (out.lines_.back() != '[') out.lines_ += ',';
-      order(r.key);
-    }
-    out.lines_ += ']';
+    line["message"] = command.message_id;
+    line["orders"] = HistoryJson::array();
+    for (const Request& request : command.requests)
+      line["orders"].push_back(order_json(request.key));
   }
   void operator()(const ApplyDirectory& command) const {
-    out.number("version", command.directory.version);
+    line["version"] = command.directory.version;
   }
 
  private:
   void reference(const ExamRef& ref) const {
-    if (ref.id) return out.number("exam", ref.id.value);
-    out.key("order");
-    order(ref.key);
+    if (ref.id) {
+      line["exam"] = ref.id.value;
+    } else {
+      line["order"] = order_json(ref.key);
+    }
   }
-  void order(const OrderKey& k) const {
-    out.lines_ += '[' + std::to_string(k.legal_entity.value) + ',';
-    out.quoted(k.authority);
-    out.lines_ += ',';
-    out.quoted(k.number);
-    out.lines_ += ']';
+};
+
+}  // namespace
+
+/// Starts with the common keys.
+class History::Line {
+ public:
+  Line(const History& history, BootTime t, std::string_view op)
+      : json{{"t", t.value}, {"client", history.client_}, {"op", op}} {
+    if (history.room_ != 0) json["room"] = hex_id(history.room_);
   }
+  HistoryJson& operator[](const char* key) { return json[key]; }
+  std::string text() const {
+    return json.dump(-1, ' ', false, HistoryJson::error_handler_t::replace) + '\n';
+  }
+
+  HistoryJson json;
 };
 
 std::uint64_t text_hash(std::string_view text) {
@@ -91,193 +109,121 @@ Result<History> History::open(const std::string& path, std::string_view client) 
   if (history.fd_ < 0) {
     return Error{Errc::io_error, path + ": cannot append: " + std::strerror(errno)};
   }
-  history.quoted(client);
-  history.client_ = std::move(history.lines_);
-  history.lines_.clear();
+  history.client_ = client;
   return history;
-}
-
-void History::quoted(std::string_view value) {
-  lines_ += '"';
-  for (const char c : value) {
-    const auto byte = static_cast<unsigned char>(c);
-    if (byte == '"' || byte == '\\') {
-      (lines_ += '\\') += c;
-    } else if (byte < 0x20) {
-      lines_ += "\\u00" + support::to_hex({&c, 1});
-    } else {
-      lines_ += c;
-    }
-  }
-  lines_ += '"';
-}
-
-void History::begin(BootTime t, std::string_view op) {
-  lines_ += "{\"t\":" + std::to_string(t.value) + ",\"client\":" + client_ + ",\"op\":\"";
-  (lines_ += op) += '"';
-  if (room_ != 0) hex("room", room_);
-}
-
-void History::key(std::string_view name) { ((lines_ += ",\"") += name) += "\":"; }
-
-void History::text(std::string_view name, std::string_view value) {
-  key(name);
-  quoted(value);
-}
-
-void History::number(std::string_view name, std::uint64_t value) {
-  key(name);
-  char digits[20];
-  lines_.append(digits, std::to_chars(digits, digits + sizeof digits, value).ptr);
-}
-
-void History::signed_number(std::string_view name, std::int64_t value) {
-  key(name);
-  lines_ += std::to_string(value);
-}
-
-void History::hex(std::string_view name, std::uint64_t value) {
-  key(name);
-  char digits[16];
-  const auto end = std::to_chars(digits, digits + sizeof digits, value, 16).ptr;
-  lines_ += '"';
-  lines_.append(static_cast<std::size_t>(digits + sizeof digits - end), '0');
-  lines_.append(digits, end);
-  lines_ += '"';
-}
-
-void History::epoch(const Epoch& value) {
-  key("epoch");
-  lines_ += '[' + std::to_string(value.origin) + ',' + std::to_string(value.index) + ']';
 }
 
 void History::connected(BootTime t, std::string_view site, BootCount boot) {
   if (!is_on()) return;
-  begin(t, "connected");
-  text("site", site);
-  number("boot", boot.value);
-  end();
+  Line line(*this, t, "connected");
+  line["site"] = site;
+  line["boot"] = boot.value;
+  lines_ += line.text();
 }
 
 void History::disconnected(BootTime t, std::string_view site, std::string_view why) {
   if (!is_on()) return;
-  begin(t, "disconnected");
-  text("site", site);
-  text("why", why);
-  end();
+  Line line(*this, t, "disconnected");
+  line["site"] = site;
+  line["why"] = why;
+  lines_ += line.text();
 }
 
 void History::invoke(BootTime t, SessionId session, Incarnation incarnation, RequestNo request,
                      const Command& command, int attempt) {
   if (!is_on()) return;
-  begin(t, "invoke");
-  hex("session", session.value);
-  number("incarnation", incarnation.value);
-  number("request", request.value);
-  text("command", name_of(command));
-  if (attempt > 1) number("attempt", static_cast<std::uint64_t>(attempt));
-  std::visit(CommandFields{*this}, command);
-  end();
+  Line line(*this, t, "invoke");
+  line["session"] = hex_id(session.value);
+  line["incarnation"] = incarnation.value;
+  line["request"] = request.value;
+  line["command"] = name_of(command);
+  if (attempt > 1) line["attempt"] = attempt;
+  std::visit(CommandFields{line.json}, command);
+  lines_ += line.text();
 }
 
 void History::answer(BootTime t, SessionId session, Incarnation incarnation, const Answer& answer,
                      std::string_view command) {
   if (!is_on()) return;
-  begin(t, "answer");
-  hex("session", session.value);
-  number("incarnation", incarnation.value);
-  number("request", answer.request.value);
-  text("command", command);
-  text("code", errc_name(answer.code));
-  number("index", answer.index.value);
-  if (answer.exam) number("exam", answer.exam.value);
-  if (answer.epoch.index != 0) epoch(answer.epoch);
+  Line line(*this, t, "answer");
+  line["session"] = hex_id(session.value);
+  line["incarnation"] = incarnation.value;
+  line["request"] = answer.request.value;
+  line["command"] = command;
+  line["code"] = errc_name(answer.code);
+  line["index"] = answer.index.value;
+  if (answer.exam) line["exam"] = answer.exam.value;
+  if (answer.epoch.index != 0) line["epoch"] = epoch_json(answer.epoch);
   if (answer.reason.why == Why::request_changed || answer.reason.why == Why::reviewed_text_changed)
-    (key("held"), lines_ += "true");
-  if (answer.duplicate) (key("duplicate"), lines_ += "true");
-  if (answer.session) hex("attached", answer.session.value);
-  if (answer.incarnation) number("as", answer.incarnation.value);
-  if (answer.next) number("next", answer.next.value);
-  if (!answer.exams.empty()) {
-    key("exams");
-    lines_ += '[';
-    for (const ExamId exam : answer.exams) {
-      if (lines_.back() != '[') lines_ += ',';
-      lines_ += std::to_string(exam.value);
-    }
-    lines_ += ']';
-  }
-  end();
+    line["held"] = true;
+  if (answer.duplicate) line["duplicate"] = true;
+  if (answer.session) line["attached"] = hex_id(answer.session.value);
+  if (answer.incarnation) line["as"] = answer.incarnation.value;
+  if (answer.next) line["next"] = answer.next.value;
+  for (const ExamId exam : answer.exams) line["exams"].push_back(exam.value);
+  lines_ += line.text();
 }
 
 void History::event(BootTime t, SessionId session, const Event& event) {
   if (!is_on()) return;
-  begin(t, "event");
-  hex("session", session.value);
-  text("kind", name_of(event.kind));
-  number("index", event.index.value);
-  signed_number("at", event.at.value);
-  if (event.exam) number("exam", event.exam.value);
-  if (event.epoch.index != 0) epoch(event.epoch);
-  text("state", name_of(event.state));
-  if (event.session) hex("whose", event.session.value);
-  if (event.by) number("by", event.by.value);
-  if (event.site) number("site", event.site.value);
-  end();
+  Line line(*this, t, "event");
+  line["session"] = hex_id(session.value);
+  line["kind"] = name_of(event.kind);
+  line["index"] = event.index.value;
+  line["at"] = event.at.value;
+  if (event.exam) line["exam"] = event.exam.value;
+  if (event.epoch.index != 0) line["epoch"] = epoch_json(event.epoch);
+  line["state"] = name_of(event.state);
+  if (event.session) line["whose"] = hex_id(event.session.value);
+  if (event.by) line["by"] = event.by.value;
+  if (event.site) line["site"] = event.site.value;
+  lines_ += line.text();
 }
 
 void History::gap(BootTime t, SessionId session, LogIndex from, LogIndex to) {
   if (!is_on()) return;
-  begin(t, "gap");
-  hex("session", session.value);
-  number("from", from.value);
-  number("to", to.value);
-  end();
+  Line line(*this, t, "gap");
+  line["session"] = hex_id(session.value);
+  line["from"] = from.value;
+  line["to"] = to.value;
+  lines_ += line.text();
 }
 
 void History::lease(BootTime t, SessionId session, Incarnation incarnation, Errc code,
                     BootTime until) {
   if (!is_on()) return;
-  begin(t, "lease");
-  hex("session", session.value);
-  number("incarnation", incarnation.value);
-  text("code", errc_name(code));
-  signed_number("until", until.value);
-  end();
+  Line line(*this, t, "lease");
+  line["session"] = hex_id(session.value);
+  line["incarnation"] = incarnation.value;
+  line["code"] = errc_name(code);
+  line["until"] = until.value;
+  lines_ += line.text();
 }
 
 void History::query(BootTime t, const Query& query) {
   if (!is_on()) return;
-  begin(t, "query");
-  number("query", query.query);
-  text("kind", client::name_of(query.kind));
+  Line line(*this, t, "query");
+  line["query"] = query.query;
+  line["kind"] = client::name_of(query.kind);
   const bool may_name_patient = has_object_argument(query.kind);
-  if (!query.argument.empty() && !may_name_patient) text("argument", query.argument);
-  number("seen", query.seen.value);
-  if (query.linearizable) (key("linearizable"), lines_ += "true");
-  end();
+  if (!query.argument.empty() && !may_name_patient) line["argument"] = query.argument;
+  line["seen"] = query.seen.value;
+  if (query.linearizable) line["linearizable"] = true;
+  lines_ += line.text();
 }
 
 void History::reply(BootTime t, const Query& query, const QueryReply& reply) {
   if (!is_on()) return;
   const Sight sight = sight_of(query, reply);
-  begin(t, "reply");
-  number("query", query.query);
-  text("code", errc_name(reply.code));
-  number("as_of", reply.as_of.value);
-  if (!sight.exams.empty()) {
-    key("shown");
-    lines_ += '[';
-    for (const auto& [exam, state] : sight.exams) {
-      if (lines_.back() != '[') lines_ += ',';
-      (lines_ += '[' + std::to_string(exam.value)) += ',';
-      quoted(vigie::name_of(state));
-      lines_ += ']';
-    }
-    lines_ += ']';
+  Line line(*this, t, "reply");
+  line["query"] = query.query;
+  line["code"] = errc_name(reply.code);
+  line["as_of"] = reply.as_of.value;
+  for (const auto& [exam, state] : sight.exams) {
+    line["shown"].push_back(HistoryJson::array({exam.value, vigie::name_of(state)}));
   }
-  if (sight.all) (key("all"), lines_ += "true");
-  end();
+  if (sight.all) line["all"] = true;
+  lines_ += line.text();
 }
 
 Result<void> History::flush() {

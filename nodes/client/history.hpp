@@ -51,20 +51,11 @@ class History {
   Result<void> flush();
 
  private:
-  void begin(BootTime t, std::string_view op);
-  void key(std::string_view name);
-  void text(std::string_view name, std::string_view value);
-  void number(std::string_view name, std::uint64_t value);
-  void signed_number(std::string_view name, std::int64_t value);
-  void hex(std::string_view name, std::uint64_t value);
-  void epoch(const Epoch& value);
-  void end() { lines_ += "}\n"; }
-  void quoted(std::string_view value);
-  friend struct CommandFields;
+  class Line;
 
   int fd_ = -1;
   std::uint64_t room_ = 0;
-  std::string client_;  ///< as JSON
+  std::string client_;
   std::string lines_;
 };
 
