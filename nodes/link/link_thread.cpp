@@ -55,13 +55,14 @@ std::int64_t steady_us() {
 
 struct LinkThread::Sockets {
   Sockets(const LinkSettings& settings, Stats& stats, Handler& handler,
-          ZapHandler::Judge peer_judge, ZapHandler::Judge client_judge, NameResolver::Found found)
+          ZapHandler::Judge peer_judge, ZapHandler::Judge client_judge,
+          dns::NameResolver::Post post)
       : peer_zap(peer_context, false, std::move(peer_judge)),
         client_zap(client_context, true, std::move(client_judge)),
         peer_router(make_router(peer_context, settings, kind_of_peers(settings))),
         client_router(make_router(client_context, settings, kind_of_clients(settings))),
         accepts(client_context, client_router, "accepts", ZMQ_EVENT_ACCEPTED),
-        peers(peer_context, settings, stats, handler, std::move(found)) {}
+        peers(peer_context, settings, stats, handler, std::move(post)) {}
 
   zmq::context_t peer_context{1};
   zmq::context_t client_context{1};
@@ -231,9 +232,7 @@ Result<void> LinkThread::make_sockets() try {
               return list.peer(key) ? Standing::allowed : Standing::unknown;
             }),
       judge(false, [](const AllowList& list, const PublicKey& key) { return list.client(key); }),
-      [this](const std::string& name, const std::string& address) {
-        call([this, name, address] { sockets_->peers.named(name, address); });
-      });
+      [this](std::function<void()> work) { call(std::move(work)); });
   auto peer_endpoint = bind(sockets_->peer_router, settings_.peer_endpoint);
   if (!peer_endpoint) return peer_endpoint.error();
   peer_endpoint_ = *peer_endpoint;
@@ -266,6 +265,9 @@ void LinkThread::loop() {
       sockets_->client_zap.answer(stats_.refused);
     }
     if (std::exchange(monitors_ready_, false)) told_ |= sockets_->peers.watch();
+    if (const auto due = sockets_->peers.next_lookup(); due && due->value <= boot_ms()) {
+      sockets_->peers.look_up_names({boot_ms()});
+    }
     if (peers_ready_) read_peers();
     if (clients_ready_) read_clients();
     serve_clients();
@@ -464,6 +466,8 @@ void LinkThread::sleep() {
   constexpr std::int64_t wait_max_ms = 60'000;
   std::optional<BootTime> due = has_credit() ? clients_.next_due() : std::nullopt;
   if (const BootTime wake{wake_at_.load()}) due = std::min(due.value_or(wake), wake);
+  if (const auto lookup = sockets_->peers.next_lookup())
+    due = std::min(due.value_or(*lookup), *lookup);
   const std::int64_t wait =
       due ? std::clamp<std::int64_t>(due->value - boot_ms(), 0, wait_max_ms) : -1;
   int ready = ::poll(waits_.data(), waits_.size(), static_cast<int>(wait));

@@ -4,6 +4,8 @@
 #include <cerrno>
 #include <utility>
 
+#include "nodes/link/host_names.hpp"
+
 namespace vigie::link {
 namespace {
 constexpr int failed_events = ZMQ_EVENT_HANDSHAKE_FAILED_NO_DETAIL |
@@ -12,7 +14,22 @@ constexpr int contact_events =
     ZMQ_EVENT_HANDSHAKE_SUCCEEDED | ZMQ_EVENT_DISCONNECTED | failed_events;
 /// A node that stops or changes its key lets one or two fail.
 constexpr int refusals_told = 3;
+
+dns::NameResolver::Lookup lookup_by(Resolve resolve) {
+  return [resolve = std::move(resolve)](const std::string& host) {
+    const std::string address = resolve(host);
+    return address.empty() ? dns::NameResolver::Addresses{} : std::vector{address};
+  };
+}
 }  // namespace
+
+Peers::Peers(zmq::context_t& context, const LinkSettings& settings, Stats& stats, Handler& handler,
+             dns::NameResolver::Post post)
+    : context_(context),
+      settings_(settings),
+      stats_(stats),
+      handler_(handler),
+      resolver_(std::move(post), lookup_by(settings.resolve)) {}
 
 Peers::Peer::Peer(zmq::context_t& context, const LinkSettings& settings, const PeerAddress& to,
                   std::uint64_t number)
@@ -34,14 +51,13 @@ Result<void> Peers::set(const std::vector<PeerAddress>& addresses) {
     const auto [from, to] = peers_.equal_range(address.site);
     return std::any_of(from, to, [&](const auto& p) { return p.second->address == address; });
   };
-  std::vector<std::string> names;
+  auto known = std::exchange(addresses_, {});
   for (const auto& address : addresses) {
-    if (auto name = name_in(address.endpoint); !name.empty()) names.push_back(std::move(name));
+    const std::string name = name_in(address.endpoint);
+    if (name.empty()) continue;
+    if (!known.contains(name)) next_lookup_ = {};
+    addresses_[name] = known[name];
   }
-  names_.set(names);
-  std::erase_if(addresses_, [&](const auto& known) {  // it will be told anew
-    return !std::ranges::contains(names, known.first);
-  });
   Result<void> result;
   for (const auto& address : addresses) {
     if (!is_there(address)) make(address);
@@ -86,7 +102,7 @@ Result<void> Peers::connect(Peer& peer) {
   std::string endpoint = peer.address.endpoint;
   if (const std::string name = name_in(endpoint); !name.empty()) {
     const auto known = addresses_.find(name);
-    if (known == addresses_.end()) return {};
+    if (known == addresses_.end() || known->second.empty()) return {};
     endpoint = with_address(endpoint, known->second);
   }
   if (endpoint == peer.connected) return {};
@@ -101,9 +117,24 @@ Result<void> Peers::connect(Peer& peer) {
   return {};
 }
 
-void Peers::named(const std::string& name, const std::string& address) {
+std::optional<BootTime> Peers::next_lookup() const {
+  return addresses_.empty() ? std::nullopt : std::optional(next_lookup_);
+}
+
+void Peers::look_up_names(BootTime now) {
+  next_lookup_ = now + settings_.resolve_every;
+  for (const auto& [name, known] : addresses_) {
+    resolver_.resolve(name, this, [this, name](const dns::NameResolver::Addresses& found) {
+      if (!found.empty()) set_address(name, found.front());
+    });
+  }
+}
+
+void Peers::set_address(const std::string& name, const std::string& address) {
+  const auto known = addresses_.find(name);
+  if (known == addresses_.end() || known->second == address) return;
   (void)watch();  // who has come up meanwhile stays where they are
-  addresses_[name] = address;
+  known->second = address;
   for (auto& [site, peer] : peers_) {
     // An endpoint that makes no sense leaves its peer down, which everybody sees.
     if (name_in(peer->address.endpoint) == name) (void)settle(site);

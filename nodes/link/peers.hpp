@@ -5,34 +5,31 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 #include <zmq.hpp>
 
+#include "nodes/dns/name_resolver.hpp"
 #include "nodes/link/link.hpp"
-#include "nodes/link/name_resolver.hpp"
 #include "nodes/link/sockets.hpp"
 
 namespace vigie::link {
 
 class Peers {
  public:
-  /// @param found See Names: it must bring about named(), on the link thread.
+  /// @param post Passes the results of DNS lookups to the link thread.
   Peers(zmq::context_t& context, const LinkSettings& settings, Stats& stats, Handler& handler,
-        NameResolver::Found found)
-      : context_(context),
-        settings_(settings),
-        stats_(stats),
-        handler_(handler),
-        names_(settings.resolve, settings.resolve_every, std::move(found)) {}
+        dns::NameResolver::Post post);
 
   /// Closes what is no longer in `addresses` or has changed, connects what is new.
   /// @errors Errc::bad_configuration: an endpoint ZeroMQ does not understand; the others are done.
   Result<void> set(const std::vector<PeerAddress>& addresses);
 
-  /// The host `name` has this address. Who is connected elsewhere stays so until that is lost.
-  void named(const std::string& name, const std::string& address);
+  /// When look_up_names() is due. Nothing: no peer has a host name.
+  std::optional<BootTime> next_lookup() const;
+  /// Returns at once. A peer that is connected moves to a new address only when it is lost.
+  void look_up_names(BootTime now);
 
   /// Sends or drops, never waits.
   void send(ToPeer&& frame);
@@ -56,6 +53,7 @@ class Peers {
   };
 
   using All = std::multimap<SiteId, std::unique_ptr<Peer>>;
+  void set_address(const std::string& name, const std::string& address);
   void make(const PeerAddress& address);
   Result<void> connect(Peer& peer);
   void disconnect(Peer& peer);
@@ -72,8 +70,10 @@ class Peers {
   Handler& handler_;
   std::uint64_t made_ = 0;  ///< names monitors: an inproc name may not be free again at once
   All peers_;
-  std::map<std::string, std::string> addresses_;  ///< of names, the last that was found
-  NameResolver names_;
+  /// The last address found for each of the peers' host names; empty: none yet.
+  std::map<std::string, std::string> addresses_;
+  BootTime next_lookup_;
+  dns::NameResolver resolver_;
 };
 
 }  // namespace vigie::link

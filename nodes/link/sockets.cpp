@@ -7,7 +7,7 @@
 #include <thread>
 #include <utility>
 
-#include "nodes/link/name_resolver.hpp"
+#include "nodes/link/host_names.hpp"
 
 namespace vigie::link {
 namespace {

@@ -17,14 +17,16 @@
 #include "messages/hl7/syntax/mllp.hpp"
 #include "messages/types/base/ids.hpp"
 #include "messages/types/node/report_sender.hpp"
+#include "nodes/dns/name_resolver.hpp"
 #include "nodes/hospital/link_monitor.hpp"
 #include "nodes/mllp/door_times.hpp"
 #include "nodes/mllp/half_closed.hpp"
 #include "nodes/mllp/loop.hpp"
-#include "nodes/mllp/name_resolver.hpp"
 #include "nodes/mllp/stream.hpp"
 
 namespace vigie::door {
+
+using dns::NameResolver;
 
 class MllpClient {
  public:

@@ -15,7 +15,6 @@
 
 #include "actors/core/delivery/jobs.hpp"
 #include "actors/core/delivery/message_ids.hpp"
-#include "actors/core/room/rules/levels.hpp"
 #include "nodes/hospital/alone/message_router.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/intake/trial_room.hpp"
@@ -85,7 +84,7 @@ struct MllpDoor::Implementation {
         metrics(door_metrics),
         certificates(door_metrics),
         files(settings.data_dir),
-        names(loop.inbox(), settings.name_lookup),
+        names(std::bind_front(&hospital::Inbox::post, loop.inbox()), settings.name_lookup),
         warnings(exam_lookup, loop.inbox()),
         trial(settings.self),
         links(settings.self, settings.feeds),
@@ -106,7 +105,6 @@ struct MllpDoor::Implementation {
   void store_learned_sets();
   void follow_feeds();
   void send_unrecorded(const Exam& exam, ReportVersion version, const hospital::LiveFeed& feed);
-  void send_below_level(const Exam& exam, ReportVersion version);
   hospital::LiveFeed* feed_named(std::string_view name);
 
   DoorSettings settings;
@@ -239,31 +237,14 @@ hospital::LiveFeed* MllpDoor::Implementation::feed_named(std::string_view name) 
   return at == feeds_by_name.end() ? nullptr : at->second;
 }
 
+/// For a feed in trial, whose room has no ledger.
 void MllpDoor::Implementation::send_unrecorded(const Exam& exam, ReportVersion version,
                                                const hospital::LiveFeed& feed) {
   const MllpClient* client = outbound.client_of(feed);
-  const bool is_trial = feed.settings.trial;
-  auto job = delivery::unrecorded_job(exam, version, feed.settings.name,
-                                      is_trial ? *trial.directory() : *directory);
+  const auto job = delivery::unrecorded_job(exam, version, feed.settings.name, *trial.directory());
   if (!job || !client || client->waiting() >= unrecorded_waiting_max) return;
-  if (!is_trial) job->dates = current_dates();
   if (client->has(delivery::message_id(*job))) return;
   outbound.enqueue({}, *job, feed_named(job->feed), [](SendOutcome, const std::string&) {}, {});
-}
-
-/// During an upgrade, the hospital's home centre sends what the ledger cannot hold yet.
-void MllpDoor::Implementation::send_below_level(const Exam& exam, ReportVersion version) {
-  const Establishment* e =
-      directory ? directory->establishment(exam.request.establishment) : nullptr;
-  if (!e || e->doors.empty() || is_ended_unread(exam.state)) return;
-  if (!exam.local.room && e->doors.front() != settings.self) return;
-  for (const std::string& recipient : e->recipients) {
-    const hospital::LiveFeed* feed = feed_named(recipient);
-    if (!feed || feed->settings.trial) continue;
-    if (version != protocol_message ||
-        feed->settings.protocol_ack == settings::FeedProtocolAck::client)
-      send_unrecorded(exam, version, *feed);
-  }
 }
 
 void MllpDoor::Implementation::RoomSender::send(std::shared_ptr<const DeliveryJob> job,
@@ -280,25 +261,9 @@ void MllpDoor::Implementation::RoomSender::withdraw(ExamId exam, ReportVersion v
       [this, key = queue_key(origin, {exam, version, recipient})] { door.outbound.withdraw(key); });
 }
 
-void MllpDoor::Implementation::RoomSender::notify(ExamId exam, EventKind event) {
-  const auto inbox = door.loop.inbox();
-  if (event == EventKind::exam_copied) {
-    if (origin == Origin::local_room) inbox->post([this] { door.router->on_read_here(); });
-    return;
-  }
-  ExamLookup& room = origin == Origin::local_room ? *door.settings.local_room : door.lookup;
-  if (room::levels::delivers_every_message(room.level())) return;
-  const ReportVersion version =
-      event == EventKind::report_preliminary ? preliminary_version : protocol_message;
-  room.find({{{exam, {}}, {}}}, [this, version, inbox, &room](auto found) {
-    const bool is_in_ledger = version == protocol_message
-                                  ? room::levels::delivers_every_message(room.level())
-                                  : room::levels::delivers_preliminary(room.level());
-    if (is_in_ledger || found.empty() || found.front().empty()) return;
-    inbox->post([this, version, record = found.front().front()] {
-      door.send_below_level(record, version);
-    });
-  });
+void MllpDoor::Implementation::RoomSender::notify(ExamId, EventKind event) {
+  if (event != EventKind::exam_copied || origin != Origin::local_room) return;
+  door.loop.inbox()->post([this] { door.router->on_read_here(); });
 }
 
 MllpDoor::MllpDoor(DoorSettings settings, Intake& intake, ExamLookup& lookup,

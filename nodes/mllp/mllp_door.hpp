@@ -23,10 +23,10 @@
 #include "messages/types/node/report_sender.hpp"
 #include "messages/types/node/time_scale.hpp"
 #include "messages/types/protocol/audit.hpp"
+#include "nodes/dns/name_resolver.hpp"
 #include "nodes/hospital/archive_reader.hpp"
 #include "nodes/hospital/link_monitor.hpp"
 #include "nodes/mllp/door_times.hpp"
-#include "nodes/mllp/name_resolver.hpp"
 #include "nodes/pdf/renderer.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 
@@ -40,7 +40,7 @@ struct DoorSettings {
   std::vector<settings::FeedSettings> feeds;
   DoorTimes times;
   std::filesystem::path data_dir = {};  ///< for FeedFiles; empty: nothing is stored
-  NameResolver::Lookup name_lookup = NameResolver::system_lookup;
+  dns::NameResolver::Lookup name_lookup = dns::NameResolver::system_lookup;
   AuditRecorder* audit = &no_audit();  ///< must outlive the door
   pdf::Renderer render_pdf = pdf::render;
   LocalRoomPort* local_room =

@@ -3,7 +3,7 @@
 
 #include <future>
 
-#include "nodes/mllp/name_resolver.hpp"
+#include "nodes/dns/name_resolver.hpp"
 #include "nodes/mllp/stream.hpp"
 #include "tests/nodes/mllp/door_fixture.hpp"
 
@@ -23,8 +23,7 @@ std::string protocol_notice(Hospital& hospital, const std::string& host,
   feed.results = settings::ResultsAddress{false, {host, hospital.port()}};
   feed.protocol_ack = settings::FeedProtocolAck::client;
   Bench bench({feed}, {}, true, std::move(names));
-  bench.lookup.rule = [](const ExamQuery&) { return std::vector{exam_of("A1")}; };
-  bench.door.notify(first_exam, EventKind::protocol_assigned);
+  bench.door.send(notice_of(exam_of("A1")), ignore_outcome);
   return hospital.accept().next().value_or("");
 }
 
@@ -110,13 +109,16 @@ TEST(NameResolver, AThousandHangingNamesUseFewThreadsAndDelayNoOther) {
   const auto server = std::make_shared<Server>();
   const int wake_fd = ::eventfd(0, EFD_NONBLOCK);
   const auto inbox = std::make_shared<hospital::Inbox>(wake_fd);
-  NameResolver names(inbox, [server](const std::string& host) -> NameResolver::Addresses {
-    if (host == "good") return ++server->lookups_of_good, NameResolver::Addresses{"127.0.0.1"};
-    if (++server->busy > NameResolver::threads_max) server->was_overloaded = true;
-    if (server->hangs) server->released.wait();
-    --server->busy;
-    return {};
-  });
+  NameResolver names(std::bind_front(&hospital::Inbox::post, inbox),
+                     [server](const std::string& host) -> NameResolver::Addresses {
+                       if (host == "good")
+                         return ++server->lookups_of_good, NameResolver::Addresses{"127.0.0.1"};
+                       if (++server->busy > NameResolver::threads_max)
+                         server->was_overloaded = true;
+                       if (server->hangs) server->released.wait();
+                       --server->busy;
+                       return {};
+                     });
   int failed = 0, found = 0;
   const auto ask_for_bad_names = [&] {
     for (int i = 0; i < 1000; ++i) {

@@ -8,6 +8,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <atomic>
 #include <chrono>
 #include <condition_variable>
@@ -23,13 +24,18 @@
 #include <utility>
 #include <vector>
 
+#include "actors/core/delivery/jobs.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/syntax/mllp.hpp"
+#include "messages/types/base/holds.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/protocol/batch.hpp"
 #include "nodes/mllp/mllp_door.hpp"
 #include "nodes/mllp/socket_address.hpp"
 
 namespace vigie::door {
+
+using dns::NameResolver;
 
 inline constexpr auto patience = std::chrono::seconds(20);
 inline constexpr SiteId marseille{3};
@@ -132,12 +138,15 @@ class Rule {
   Function function_;
 };
 
-/// A room that answers by `rule`, or, without one, when the test says so.
+/// A room that answers by `rule`, or, without one, when the test says so. A test sees the steps of
+/// a batch as single commands, and sees no memos.
 class FakeIntake : public Intake {
  public:
   Rule<std::function<Answer(const Command&)>> rule;
 
   void propose(Command command, std::function<void(const Answer&)> done) override {
+    if (const auto* batch = std::get_if<Batch>(&command)) return propose_steps(*batch, {}, done);
+    if (holds_any<Remember, NoteRefusedOrder>(command)) return done({});
     if (const auto by = rule.get()) {
       const Answer answer = by(command);
       note(std::move(command), nullptr);
@@ -153,6 +162,12 @@ class FakeIntake : public Intake {
   std::size_t count() {
     const std::lock_guard lock(mutex_);
     return commands_.size();
+  }
+  template <class T>
+  std::ptrdiff_t count_of() {
+    const std::lock_guard lock(mutex_);
+    return std::ranges::count_if(commands_,
+                                 [](const Command& one) { return std::holds_alternative<T>(one); });
   }
   Command command(std::size_t i) {
     const std::lock_guard lock(mutex_);
@@ -172,6 +187,20 @@ class FakeIntake : public Intake {
   }
 
  private:
+  /// @param all Has the answers to the steps so far.
+  void propose_steps(const Batch& batch, const Answer& all,
+                     const std::function<void(const Answer&)>& done) {
+    if (all.code != Errc::ok || all.steps.size() == batch.steps.size()) return done(all);
+    const BatchStep step = batch.steps[all.steps.size()];
+    propose(command_of(step), [this, batch, all, done, step](const Answer& answer) {
+      Answer so_far = all;
+      so_far.steps.push_back(answer);
+      const bool is_progress =
+          answer.code == Errc::wrong_state || answer.code == Errc::acquisition_begun;
+      if (!step.is_optional && !(step.allows_progress && is_progress)) so_far.code = answer.code;
+      propose_steps(batch, so_far, done);
+    });
+  }
   void note(Command command, std::function<void(const Answer&)> done) {
     const std::lock_guard lock(mutex_);
     commands_.push_back(std::move(command));
@@ -432,6 +461,18 @@ inline std::shared_ptr<const Directory> directory_in(const std::string& zone) {
   out->establishments[0].calendar = calendar.id;
   return out;
 }
+
+/// A job for a protocol or a preliminary report, which the sender does not check against the room.
+inline std::shared_ptr<DeliveryJob> notice_of(const Exam& exam,
+                                              ReportVersion version = protocol_message,
+                                              const std::string& feed = "ch-alpes-ris",
+                                              const Directory& known = *directory()) {
+  auto job =
+      std::make_shared<DeliveryJob>(delivery::unrecorded_job(exam, version, feed, known).value());
+  job->is_sole_sender = false;
+  return job;
+}
+inline void ignore_outcome(SendOutcome, const std::string&) {}
 
 inline NameResolver::Addresses no_names(const std::string&) { return {}; }
 

@@ -49,17 +49,10 @@ void serve_many(const std::function<std::string(std::uint32_t)>& listen_host) {
     feed.protocol_ack = settings::FeedProtocolAck::client;
   }
   Bench bench(feeds, {}, false, [](const auto&) { return NameResolver::Addresses{"127.0.0.1"}; });
-  bench.door.directory_changed(directory_of_many());
+  const auto many = directory_of_many();
+  bench.door.directory_changed(many);
   bench.intake.rule = [](const Command& command) {
     return accepted(std::get<Submit>(command).requests.at(0).establishment.value);
-  };
-  bench.lookup.rule = [&](const ExamQuery& query) {
-    if (!query.ref.id) return std::vector<Exam>{};
-    Exam exam;
-    exam.id = query.ref.id;
-    exam.state = ExamState::protocolled;
-    exam.request = bench.intake.as<Submit>(sequence_of(exam.id) - 1).requests.at(0);
-    return std::vector{exam};
   };
   std::vector<Socket> open;
   open.reserve(2 * many_feeds);
@@ -69,7 +62,11 @@ void serve_many(const std::function<std::string(std::uint32_t)>& listen_host) {
     ris.message(msh("M1", hospital_name(number)) + pid + order_group("A1"));
     ASSERT_EQ(field(ris.next().value_or(""), "MSA", 1), "AA") << number;
     ASSERT_EQ(bench.intake.as<Submit>(number - 1).requests.at(0).establishment.value, number);
-    bench.door.notify(make_exam_id(marseille, number), EventKind::protocol_assigned);
+    Exam exam;
+    exam.id = make_exam_id(marseille, number);
+    exam.state = ExamState::protocolled;
+    exam.request = bench.intake.as<Submit>(number - 1).requests.at(0);
+    bench.door.send(notice_of(exam, protocol_message, feed.name, *many), ignore_outcome);
     Socket& notices = open.emplace_back(results.accept());
     const std::string notice = notices.next().value_or("");
     ASSERT_EQ(field(notice, "MSH", 6), hospital_name(number));

@@ -54,12 +54,9 @@ TEST_F(LocalRoomListener, AnOrderIsAcknowledgedAsLocalAndGetsItsProtocol) {
   ris.message(order("M1", "A1"));
   EXPECT_TRUE(field(ris.next().value_or(""), "MSA", 3).ends_with(" ack=LOCAL"));
   EXPECT_EQ(intake.count(), 0u);
-  local.lookup.rule = [](const ExamQuery&) {
-    Exam exam = exam_of("A1");
-    exam.local.room = 1;
-    return std::vector{exam};
-  };
-  mllp_listener->local_sender().notify(first_exam, EventKind::protocol_assigned);
+  Exam exam = exam_of("A1");
+  exam.local.room = 1;
+  mllp_listener->local_sender().send(notice_of(exam), ignore_outcome);
   EXPECT_EQ(field(results.accept().next().value_or(""), "ORC", 1), "OK");
 }
 

@@ -3,7 +3,7 @@
 #include <future>
 #include <stdexcept>
 
-#include "messages/hl7/text/base64.hpp"
+#include "messages/support/text.hpp"
 #include "tests/nodes/mllp/door_fixture.hpp"
 
 namespace vigie::door {
@@ -332,12 +332,11 @@ TEST(MllpClient, APreliminaryReportGoesToFeedsThatWantIt) {
   auto both = std::make_shared<Directory>(*directory());
   both->establishments[0].recipients = {"ch-pau-ris", "ch-alpes-ris"};
   bench.door.directory_changed(both);
-  bench.lookup.rule = [](const ExamQuery&) {
-    Exam exam = job()->record;
-    exam.reports[0].kind = ReportKind::preliminary;
-    return std::vector{exam};
-  };
-  bench.door.notify(first_exam, EventKind::report_preliminary);
+  Exam exam = job()->record;
+  exam.reports[0].kind = ReportKind::preliminary;
+  for (const std::string& feed : both->establishments[0].recipients) {
+    bench.door.send(notice_of(exam, preliminary_version, feed, *both), ignore_outcome);
+  }
   const std::string told = wanting.accept().next().value_or("");
   EXPECT_EQ(field(told, "OBR", 25), "P");
   pollfd nobody{other.fd(), POLLIN, 0};
@@ -430,7 +429,7 @@ std::string receive_document(Socket& results) {
   results.message(ack_to(report));
   const std::size_t begin = report.find("Base64^") + 7;
   const std::string xml =
-      hl7::from_base64(report.substr(begin, report.find('|', begin) - begin)).value_or("");
+      support::from_base64(report.substr(begin, report.find('|', begin) - begin)).value_or("");
   const std::size_t type = xml.find("mediaType=\"") + 11;
   return field(report, "ORC", 2) + " " + xml.substr(type, xml.find('"', type) - type);
 }

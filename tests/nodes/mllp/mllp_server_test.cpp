@@ -48,7 +48,7 @@ TEST(MllpServer, ACancelThatComesAgainEndsNothingThatWasAskedForSince) {
     ris.message(order(id, "A1", "CA"));
     EXPECT_EQ(field(ris.next().value_or(""), "MSA", 1), "AA");
   }
-  EXPECT_EQ(bench.intake.count(), 2u) << "M1 and M2";
+  EXPECT_EQ(bench.intake.count_of<Cancel>(), 2) << "M1 and M2";
 }
 
 TEST(MllpServer, TakesFramesInAnyCut) {

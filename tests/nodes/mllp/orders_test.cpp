@@ -34,12 +34,8 @@ TEST(OrderRun, AMixedMessageThatCancelsAnUnknownOrderStoresNothing) {
   Bench bench;
   bench.intake.rule = [](const Command&) { return refused(Errc::unknown_key_order); };
   Socket ris = bench.connect();
-  ris.message(msh("M0", "CHALPES", "ADT^A01") + pid);
-  ASSERT_TRUE(ris.next());  // the feed warnings have had their own barrier by now
-  const int before = bench.lookup.barriers;
   ris.message(msh("M1") + pid + order_group("A1") + order_group("A2", "CA"));
   EXPECT_EQ(field(ris.next().value_or(""), "MSA", 1), "AE");
-  EXPECT_EQ(bench.lookup.barriers, before + 1) << "this node might have been behind";
   EXPECT_EQ(bench.intake.count(), 0u);
 }
 
@@ -47,7 +43,7 @@ TEST(OrderRun, AnOrderIsNotCalledUnknownWhileTheReadBarrierFails) {
   Bench bench;
   bench.lookup.barrier_result = Errc::no_leader;
   Socket ris = bench.connect();
-  ris.message(order("M1", "A1", "CA", ""));
+  ris.message(msh("M1") + order_group("A1", "XO", ""));  // no patient, so it is no new order
   EXPECT_TRUE(ris.is_reset());
   EXPECT_TRUE(bench.metrics.reaches("vigie_messages_rejected_total mllp no_leader", 1));
 }
@@ -102,22 +98,19 @@ TEST(OrderRun, AHospitalIsAnsweredInTheSetThatItWrites) {
   Hospital hospital;
   auto feed = with_results(hospital);
   feed.protocol_ack = settings::FeedProtocolAck::client;
-  std::atomic<int> seconds = 0;
   Bench bench({feed});
   bench.intake.rule = [](const Command&) { return accepted(); };
-  bench.lookup.rule = [&](const ExamQuery& query) {
-    Exam exam = exam_of("A1");  // its order was in ASCII
-    exam.protocol = "AVC-TDM v3";
-    exam.state_since = exam.state_since + Millis{1000 * ++seconds};
-    return query.ref.id ? std::vector{exam} : std::vector<Exam>{};
-  };
+  Exam exam = exam_of("A1");  // its order was in ASCII
+  exam.protocol = "AVC-TDM v3";
   Socket ris = bench.connect();
   std::optional<Socket> results;
   const auto charset_after = [&](const std::string& id, const std::string& given) {
     ris.message(msh(id) + "PID|1||88123^^^CHALPES^PI||DURAND^" + given + "\rORC|NW|" + id +
                 "\rOBR|1|" + id + "||TDM\r");
     EXPECT_TRUE(ris.next());
-    bench.door.notify(first_exam, EventKind::protocol_assigned);
+    ++exam.protocol_version;
+    exam.state_since = exam.state_since + 1_s;
+    bench.door.send(notice_of(exam), ignore_outcome);
     if (!results) results.emplace(hospital.accept());
     const std::string told = results->next().value_or("");
     results->message(ack_to(told));
@@ -231,12 +224,8 @@ TEST(OrderRun, AnUltrasoundIsTakenAndTheRecourseIsToldInAMessage) {
   Socket ris = bench.connect();
   ris.message(order("M1", "A1", "NW", "SC", "US"));
   EXPECT_EQ(field(ris.next().value_or(""), "MSA", 1), "AA");
-  Socket results = hospital.accept();
-  const std::string told = results.next().value_or("");
-  EXPECT_EQ(field(told, "ORC", 1), "OC");
-  EXPECT_EQ(field(told, "ORC", 2), "A1^RIS");
-  EXPECT_NE(field(told, "ORC", 16).find("CHU Nord"), std::string::npos);
-  EXPECT_EQ(field(told, "OBR", 25), "X");
+  EXPECT_EQ(bench.intake.as<NotifySender>(bench.intake.count() - 1),
+            (NotifySender{first_exam, "ch-alpes-ris"}));
 }
 
 TEST(OrderRun, AnUltrasoundIsAnErrorForAFeedThatCannotBeTold) {
@@ -270,8 +259,8 @@ TEST(OrderRun, ACancelInTimeIsConfirmedInAMessage) {
   ris.message(order("M1", "A1", "CA", ""));
   EXPECT_EQ(field(ris.next().value_or(""), "MSA", 1), "AA");
   EXPECT_EQ(bench.intake.as<Cancel>(0).exam.key.number, "A1");
-  Socket results = hospital.accept();
-  EXPECT_EQ(field(results.next().value_or(""), "ORC", 1), "CR");
+  EXPECT_EQ(bench.intake.as<NotifySender>(bench.intake.count() - 1),
+            (NotifySender{first_exam, "ch-alpes-ris"}));
 }
 
 TEST(OrderRun, ACancelTooLateIsTakenAndToldImpossible) {
@@ -287,8 +276,8 @@ TEST(OrderRun, ACancelTooLateIsTakenAndToldImpossible) {
   Socket ris = bench.connect();
   ris.message(order("M1", "A1", "CA", ""));
   EXPECT_EQ(field(ris.next().value_or(""), "MSA", 1), "AA");
-  Socket results = hospital.accept();
-  EXPECT_EQ(field(results.next().value_or(""), "ORC", 1), "UC");
+  EXPECT_EQ(bench.intake.as<NotifySender>(bench.intake.count() - 1),
+            (NotifySender{first_exam, "ch-alpes-ris"}));
 }
 
 TEST(OrderRun, ACancelTooLateIsAnErrorForAFeedThatCannotBeTold) {
@@ -298,7 +287,8 @@ TEST(OrderRun, ACancelTooLateIsAnErrorForAFeedThatCannotBeTold) {
   Socket ris = bench.connect();
   ris.message(order("M1", "A1", "CA", ""));
   EXPECT_EQ(field(ris.next().value_or(""), "MSA", 1), "AE");
-  EXPECT_EQ(bench.intake.count(), 1u);
+  EXPECT_EQ(bench.intake.count_of<Cancel>(), 1);
+  EXPECT_EQ(bench.intake.count_of<NotifySender>(), 0);
 }
 
 TEST(OrderRun, AProtocolIsToldToFeedsWhoseTechnologistsAnswer) {
@@ -306,12 +296,9 @@ TEST(OrderRun, AProtocolIsToldToFeedsWhoseTechnologistsAnswer) {
   auto feed = with_results(hospital);
   feed.protocol_ack = settings::FeedProtocolAck::client;
   Bench bench({feed});
-  bench.lookup.rule = [](const ExamQuery&) {
-    Exam exam = exam_of("A1");
-    exam.protocol = "AVC-TDM v3";
-    return std::vector{exam};
-  };
-  bench.door.notify(first_exam, EventKind::protocol_assigned);
+  Exam exam = exam_of("A1");
+  exam.protocol = "AVC-TDM v3";
+  bench.door.send(notice_of(exam), ignore_outcome);
   Socket results = hospital.accept();
   const std::string told = results.next().value_or("");
   EXPECT_EQ(field(told, "ORC", 1), "OK");
@@ -323,20 +310,19 @@ TEST(OrderRun, ARevisedProtocolIsSentWithItsInstructionsUnderANewId) {
   auto feed = with_results(hospital);
   feed.protocol_ack = settings::FeedProtocolAck::client;
   Bench bench({feed});
-  const auto notify = [&](std::uint16_t version, const std::string& text, EventKind event) {
+  const auto notify = [&](std::uint16_t version, const std::string& text) {
     Exam exam = exam_of("A1");
     exam.protocol = "AVC-TDM v3";
     exam.protocol_version = version;
     exam.instructions = text;
-    bench.lookup.rule = [exam](const ExamQuery&) { return std::vector{exam}; };
-    bench.door.notify(first_exam, event);
+    bench.door.send(notice_of(exam), ignore_outcome);
   };
-  notify(1, "Temps portal|bras levés", EventKind::protocol_assigned);
+  notify(1, "Temps portal|bras levés");
   Socket results = hospital.accept();
   const std::string first = results.next().value_or("");
   EXPECT_EQ(field(first, "OBX", 5), "AVC-TDM v3\\.br\\Consignes : Temps portal\\F\\bras levés");
   results.message(ack_to(first));
-  notify(2, "Sans injection", EventKind::protocol_revised);
+  notify(2, "Sans injection");
   const std::string second = results.next().value_or("");
   EXPECT_EQ(field(second, "OBX", 5), "AVC-TDM v3\\.br\\Consignes : Sans injection");
   EXPECT_NE(field(first, "MSH", 10), field(second, "MSH", 10));
@@ -347,10 +333,11 @@ TEST(OrderRun, WhatIsToldHasTheHospitalsTimeAlsoAfterTheClockWasCorrected) {
   auto feed = with_results(hospital);
   feed.protocol_ack = settings::FeedProtocolAck::client;
   Bench bench({feed});
-  bench.lookup.rule = [](const ExamQuery&) { return std::vector{exam_of("A1")}; };
-  bench.door.directory_changed(directory_in("Indian/Reunion"));
-  bench.door.clock_is({Millis{} - 10_min});
-  bench.door.notify(first_exam, EventKind::protocol_assigned);
+  const auto reunion = directory_in("Indian/Reunion");
+  bench.door.directory_changed(reunion);
+  const auto notice = notice_of(exam_of("A1"), protocol_message, feed.name, *reunion);
+  notice->dates = {Millis{} - 10_min};
+  bench.door.send(notice, ignore_outcome);
   Socket results = hospital.accept();
   EXPECT_EQ(field(results.next().value_or(""), "MSH", 7), "20260314145000+0400");
 }

@@ -1,5 +1,5 @@
-// DNS lookups for the hospitals' results addresses. getaddrinfo() blocks, so it runs on a bounded
-// number of threads that exist only while there is work.
+// DNS lookups for peers and for hospitals. getaddrinfo() blocks for as long as a name server is
+// silent, so it runs on a bounded number of threads that exist only while there is work.
 //
 // Names whose last lookup failed get at most half of the threads: a name server that has stopped
 // answering for many hospitals does not delay the others.
@@ -12,24 +12,25 @@
 #include <string>
 #include <vector>
 
-#include "nodes/hospital/inbox.hpp"
+namespace vigie::dns {
 
-namespace vigie::door {
-
-/// On the loop's thread. The inbox must be closed before it is destroyed.
+/// For one thread, its owner's.
 class NameResolver {
  public:
   /// Numeric, in the order in which to try them; empty: the name was not found.
   using Addresses = std::vector<std::string>;
   using Lookup = std::function<Addresses(const std::string& host)>;
   using Done = std::function<void(const Addresses&)>;
+  /// Passes work from any thread to the owner's, which must not run it after the resolver is gone.
+  using Post = std::function<void(std::function<void()>)>;
   static constexpr int threads_max = 32;
 
   /// The system's resolver. IPv4 addresses come first.
   static Addresses system_lookup(const std::string& host);
 
   /// @param lookup Called on any thread, possibly after the resolver is destroyed.
-  explicit NameResolver(std::shared_ptr<hospital::Inbox> inbox, Lookup lookup = system_lookup);
+  explicit NameResolver(Post post, Lookup lookup = system_lookup);
+  /// Posts nothing afterwards, and does not wait for running lookups.
   ~NameResolver();
   NameResolver(const NameResolver&) = delete;
   NameResolver& operator=(const NameResolver&) = delete;
@@ -47,4 +48,4 @@ class NameResolver {
   std::set<std::string> failed_;
 };
 
-}  // namespace vigie::door
+}  // namespace vigie::dns

@@ -1,9 +1,9 @@
-#include "nodes/mllp/name_resolver.hpp"
+#include "nodes/dns/name_resolver.hpp"
 
 #include <netdb.h>
 #include <pthread.h>
+#include <signal.h>
 
-#include <cstring>
 #include <deque>
 #include <mutex>
 #include <optional>
@@ -11,15 +11,13 @@
 #include <thread>
 #include <utility>
 
-#include "nodes/mllp/socket_address.hpp"
-
-namespace vigie::door {
+namespace vigie::dns {
 
 /// Shared with its threads, which are detached because a lookup cannot be interrupted.
 struct NameResolver::Pool {
   Lookup lookup;
-  std::function<void(std::string, Addresses)> deliver;  ///< any thread
   std::mutex mutex;
+  std::function<void(std::string, Addresses)> deliver;  ///< empty once the resolver is destroyed
   std::deque<std::string> hosts;
   int threads = 0;
 
@@ -35,15 +33,24 @@ struct NameResolver::Pool {
     return host;
   }
 
+  void serve() {
+    sigset_t all;
+    ::sigfillset(&all);
+    ::pthread_sigmask(SIG_BLOCK, &all, nullptr);
+    ::pthread_setname_np(::pthread_self(), "vigie-names");
+    while (const auto host = take()) {
+      Addresses addresses = lookup(*host);
+      const std::lock_guard lock(mutex);
+      if (deliver) deliver(*host, std::move(addresses));
+    }
+  }
+
   static void add(const std::shared_ptr<Pool>& pool, const std::string& host) {
     const std::lock_guard lock(pool->mutex);
     pool->hosts.push_back(host);
     if (pool->threads == threads_max / 2) return;
     try {
-      std::thread([pool] {
-        ::pthread_setname_np(::pthread_self(), "vigie-names");
-        while (const auto name = pool->take()) pool->deliver(*name, pool->lookup(*name));
-      }).detach();
+      std::thread([pool] { pool->serve(); }).detach();
       ++pool->threads;
     } catch (const std::system_error&) {  // the process has reached its limit of threads
       if (pool->threads > 0) return;
@@ -62,21 +69,23 @@ NameResolver::Addresses NameResolver::system_lookup(const std::string& host) {
   for (const int family : {AF_INET, AF_INET6}) {
     for (const addrinfo* one = found; one != nullptr; one = one->ai_next) {
       if (one->ai_family != family) continue;
-      SocketAddress address;
-      std::memcpy(&address.storage, one->ai_addr, one->ai_addrlen);
-      addresses.push_back(address.host());
+      char text[NI_MAXHOST];
+      if (::getnameinfo(one->ai_addr, one->ai_addrlen, text, sizeof text, nullptr, 0,
+                        NI_NUMERICHOST) == 0) {
+        addresses.emplace_back(text);
+      }
     }
   }
   ::freeaddrinfo(found);
   return addresses;
 }
 
-NameResolver::NameResolver(std::shared_ptr<hospital::Inbox> inbox, Lookup lookup)
+NameResolver::NameResolver(Post post, Lookup lookup)
     : usual_(std::make_shared<Pool>()), failing_(std::make_shared<Pool>()) {
   for (Pool* pool : {usual_.get(), failing_.get()}) {
     pool->lookup = lookup;
-    pool->deliver = [this, inbox](std::string host, Addresses addresses) {
-      inbox->post([this, host, addresses] { finish(host, addresses); });
+    pool->deliver = [this, post](std::string host, Addresses addresses) {
+      post([this, host, addresses] { finish(host, addresses); });
     };
   }
 }
@@ -85,6 +94,7 @@ NameResolver::~NameResolver() {
   for (Pool* pool : {usual_.get(), failing_.get()}) {
     const std::lock_guard lock(pool->mutex);
     pool->hosts.clear();
+    pool->deliver = nullptr;
   }
 }
 
@@ -104,4 +114,4 @@ void NameResolver::finish(const std::string& host, const Addresses& addresses) {
   for (const auto& [asker, done] : askers.mapped()) done(addresses);
 }
 
-}  // namespace vigie::door
+}  // namespace vigie::dns
