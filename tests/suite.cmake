@@ -10,7 +10,7 @@ vigie_test(messages/workflow WORDS_OF actors/core/room DEPS messages/workflow ac
 vigie_test(actors/core/transport DEPS actors/core/transport)
 vigie_test(actors/core/budget DEPS actors/core/budget)
 vigie_test(messages/calendar DEPS messages/calendar)
-vigie_test(messages/support DEPS messages/support)
+vigie_test(messages/support WITH messages/encoding DEPS messages/support messages/encoding)
 vigie_test(storage/files DEPS storage/files)
 vigie_test(actors/core/routing DEPS actors/core/routing)
 vigie_test(actors/core/room SLOW "RandomNights.*:Rules.EachOfThem*:Cells.*"

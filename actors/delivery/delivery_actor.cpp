@@ -118,10 +118,7 @@ class DeliveryActor final : public DeliveryHandle::base {
   void notify(const AppliedBatch& batch) {
     if (batch.fresh || !batch.live) return;
     for (const Event& event : batch.events) {
-      const bool told =
-          event.kind == EventKind::protocol_assigned || event.kind == EventKind::protocol_revised ||
-          event.kind == EventKind::report_preliminary || event.kind == EventKind::exam_copied;
-      if (told) sender_.notify(event.exam, event.kind);
+      if (event.kind == EventKind::exam_copied) sender_.exam_copied();
     }
   }
 
@@ -133,10 +130,6 @@ class DeliveryActor final : public DeliveryHandle::base {
 
 bool concerns_hospitals(const Event& event, const DeliverySetup& setup) {
   switch (event.kind) {
-    case EventKind::protocol_assigned:
-    case EventKind::protocol_revised:
-    case EventKind::report_preliminary:
-      return setup.sends_notices;
     case EventKind::delivery_owed:
     case EventKind::delivery_acked:
     case EventKind::delivery_failed:

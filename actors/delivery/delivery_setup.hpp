@@ -13,7 +13,6 @@ struct DeliverySetup {
   Intake* intake = nullptr;
   ReportSender* sender = nullptr;
   bool has_feeds = true;
-  bool sends_notices = false;  ///< a feed wants notices of protocols or preliminary reports
 };
 
 }  // namespace vigie::actors

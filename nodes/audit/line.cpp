@@ -7,6 +7,7 @@
 #include <fstream>
 
 #include "messages/calendar/civil.hpp"
+#include "messages/encoding/encoding.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/base/utf8.hpp"
 
@@ -67,11 +68,7 @@ void append_escaped(std::string& out, std::string_view text, std::string_view al
 }
 
 void append_text(std::string& out, std::string_view text) {
-  if (text.size() > field_bytes_max) {
-    std::size_t end = field_bytes_max;
-    while (end > 0 && (text[end] & 0xc0) == 0x80) --end;  // not within a character
-    text = text.substr(0, end);
-  }
+  text = encoding::truncate(text, field_bytes_max);
   if (!std::ranges::all_of(text, is_plain)) {
     append_escaped(out, text);
   } else if (!text.empty()) {

@@ -8,11 +8,10 @@
 namespace vigie::hospital {
 namespace {
 
-constexpr UtcTime zones_from{1'577'836'800'000};   // 2020: before any exam
-constexpr UtcTime zones_until{2'145'916'800'000};  // 2038: as far as every zone file reaches
+constexpr UtcTime zones_from{1'577'836'800'000};  // 2020: before any exam
 
 delivery::LocalClock clock_of(const std::string& zone) {
-  auto offsets = zones::offsets_of(zone, zones_from, zones_until);
+  auto offsets = zones::offsets_of(zone, zones_from, zones::far_future);
   if (offsets) return delivery::LocalClock(std::move(offsets).value());
   telemetry::log_warning("zone_unknown",
                          {{"why", offsets.error().what}, {"instead", "Europe/Paris"}});

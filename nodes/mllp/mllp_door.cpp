@@ -71,7 +71,7 @@ struct MllpDoor::Implementation {
     RoomSender(Implementation& owner, Origin of) : door(owner), origin(of) {}
     void send(std::shared_ptr<const DeliveryJob> job, MllpClient::Done done) override;
     void withdraw(ExamId exam, ReportVersion version, std::uint8_t recipient) override;
-    void notify(ExamId exam, EventKind event) override;
+    void exam_copied() override;
 
     Implementation& door;
     Origin origin;
@@ -261,8 +261,8 @@ void MllpDoor::Implementation::RoomSender::withdraw(ExamId exam, ReportVersion v
       [this, key = queue_key(origin, {exam, version, recipient})] { door.outbound.withdraw(key); });
 }
 
-void MllpDoor::Implementation::RoomSender::notify(ExamId, EventKind event) {
-  if (event != EventKind::exam_copied || origin != Origin::local_room) return;
+void MllpDoor::Implementation::RoomSender::exam_copied() {
+  if (origin != Origin::local_room) return;
   door.loop.inbox()->post([this] { door.router->on_read_here(); });
 }
 
@@ -375,10 +375,6 @@ void MllpDoor::send(std::shared_ptr<const DeliveryJob> job,
 
 void MllpDoor::withdraw(ExamId exam, ReportVersion version, std::uint8_t recipient) {
   implementation_->shared_sender.withdraw(exam, version, recipient);
-}
-
-void MllpDoor::notify(ExamId exam, EventKind event) {
-  implementation_->shared_sender.notify(exam, event);
 }
 
 }  // namespace vigie::door

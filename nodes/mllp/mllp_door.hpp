@@ -99,7 +99,6 @@ class MllpDoor : public ReportSender {
   void send(std::shared_ptr<const DeliveryJob> job,
             std::function<void(SendOutcome, std::string)> done) override;
   void withdraw(ExamId exam, ReportVersion version, std::uint8_t recipient) override;
-  void notify(ExamId exam, EventKind event) override;
 
  private:
   struct Implementation;

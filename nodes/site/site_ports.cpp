@@ -201,11 +201,7 @@ actors::SupervisedActors::Setup supervised_setup(const settings::SiteSettings& s
   setup.send_clients = [&ports](auto messages) { ports.send_clients(std::move(messages)); };
   setup.clock = [] { return actors::read_clocks().boot; };
   setup.exit_process = [&ports](int code) { ports.leave(code); };
-  const auto wants_notices = [](const settings::FeedSettings& feed) {
-    return feed.preliminary || feed.protocol_ack == settings::FeedProtocolAck::client;
-  };
-  setup.delivery = {settings.id, &intake, &sender, !settings.feeds.empty(),
-                    std::ranges::any_of(settings.feeds, wants_notices)};
+  setup.delivery = {settings.id, &intake, &sender, !settings.feeds.empty()};
   return setup;
 }
 

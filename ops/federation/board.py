@@ -57,11 +57,13 @@ class Board:
         self.opener.open(link, timeout=20).read()
         return self
 
-    def ask(self, path: str, body: dict[str, Any] | None = None, method: str = "") -> dict[str, Any]:
-        """@raise Refused"""
+    def ask(self, path: str, body: dict[str, Any] | None = None, method: str = "",
+            reason: str = "") -> dict[str, Any]:
+        """@param reason For opening an exam that is not the user's, percent-encoded. @raise Refused"""
+        stated = {"X-Vigie-Reason": reason} if reason else {}
         data = None if body is None else json.dumps(body).encode()
         request = urllib.request.Request(f"{self.address}/api/v1/{path}", data,
-                                         {"Accept-Language": self.language},
+                                         {"Accept-Language": self.language, **stated},
                                          method=method or ("GET" if body is None else "POST"))
         try:
             with self.opener.open(request, timeout=60) as answer:

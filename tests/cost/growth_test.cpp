@@ -135,7 +135,7 @@ TEST(Overwrites, PredictsTheMergeWithoutMakingIt) {
       items.push_back({code, text + ", le 14/03/2026"});
     }
   }
-  for (auto& item : items) item = hl7::released_item(item.code, item.text);
+  for (auto& item : items) item = hl7::parse_sentence(item.code, item.text);
   for (const auto& old : items) {
     for (const auto& item : items) {
       std::vector merged{old};

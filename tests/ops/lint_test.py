@@ -12,13 +12,29 @@ import unittest
 
 sys.dont_write_bytecode = True
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-PARTS = (".gitignore", ".clang-tidy", "CMakeLists.txt", "CMakePresets.json", "actors", "config", "messages",
-         "nodes", "ops", "storage", "tests")
+PARTS = (".gitignore", ".clang-tidy", "CMakeLists.txt", "CMakePresets.json", ".npmrc", ".oxlintrc.json",
+         "package.json", "package-lock.json", "actors", "config", "messages", "nodes", "ops", "storage",
+         "tests")
 UNUSED = "import os\n"
 UNTYPED = "def double(number):\n    return 2 * number\n"
 UNQUOTED = "#!/bin/bash\nrm $1\n"
 UNFORMATTED = "package p\n\nfunc F()  {}\n"
 MISPRINTED = 'package p\n\nimport "fmt"\n\nfunc F() { fmt.Printf("%d", "one") }\n'
+LOOSE = "export const isOne = (n: number) => n == 1;\n"
+#: Lines 4 to 10 each name a label or a route wrongly.
+MISSPELT = """import {addTexts, tr} from './common/labels';
+import {call, command} from './common/link';
+export const wrong = async (name: string) => [
+  tr('state_REDY'),
+  tr(`no_group_${name}`),
+  tr(name),
+  addTexts({state_READY: ['prêt', 'ready']}),
+  await call('status', {}),
+  (await call(`exams/${name}?role=reader`)).exams,
+  await command('sing', 'reader', {}),
+];
+export const right = async (name: string) => [tr(`state_${name}`), (await call(`exams/${name}`)).exam];
+"""
 MOVED = """#include <string>
 #include <utility>
 
@@ -96,12 +112,19 @@ class Lint(unittest.TestCase):
         self.assert_refused("ops/new.py", UNTYPED, "no-untyped-def")
         self.assert_refused("ops/new.py", "import vigie\n\nvigie.Reader.missing\n", "attr-defined")
         self.assert_refused("ops/new.sh", UNQUOTED, "SC2086")
+        self.assert_refused("tests/nodes/board/pages/new_test.ts", LOOSE, "eqeqeq")
         self.assert_refused("tests/new/new.go", UNFORMATTED, "gofmt")
         self.assert_refused("tests/new/new.go", MISPRINTED, "wrong type")
         self.assert_refused("messages/types/new.cpp", MOVED, "bugprone-use-after-move")
         self.assert_refused("messages/types/new.cpp", FOLLOWED, "core.NullDereference", "--paths")
         self.write("messages/types/new.cpp", '#include "messages/types/new.hpp"\n')
         self.assert_refused("messages/types/new.hpp", MOVED, "bugprone-use-after-move")
+
+    def test_an_unknown_label_or_route_does_not_compile(self) -> None:
+        self.write("nodes/board/pages/new.ts", MISSPELT)
+        code, output = self.lint("--since", "HEAD")
+        lines = {int(line) for line in re.findall(r"new\.ts\((\d+),\d+\): error TS", output)}
+        self.assertEqual((code, lines), (1, set(range(4, 11))), output)
 
     def test_names_of_two_modules_may_clash_and_hide_no_fault(self) -> None:
         clashing = ("messages/calendar/new.cpp", "actors/core/routing/new.cpp")

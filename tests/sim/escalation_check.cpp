@@ -129,7 +129,7 @@ std::vector<replies::WaitGroup> paging_groups(const views::View& view, const std
   facts.status.served_by = view.site({1});
   auto& incidents = view.state.local_room() ? facts.local_incidents : facts.incidents;
   incidents = views::incidents(view);
-  std::vector<replies::WaitGroup>& groups = incidents->waits.value();
+  std::vector<replies::WaitGroup>& groups = incidents->waits;
   std::erase_if(groups, [&](const replies::WaitGroup& group) { return group.wait == hidden; });
   const std::vector<replies::Problem> problems = presentation::problems(facts);
   std::erase_if(groups, [&](const replies::WaitGroup& group) {

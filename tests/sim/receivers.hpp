@@ -36,7 +36,6 @@ class Receivers final : public ReportSender {
   void send(std::shared_ptr<const DeliveryJob> job,
             std::function<void(SendOutcome, std::string)> done) override;
   void withdraw(ExamId exam, ReportVersion version, std::uint8_t recipient) override;
-  void notify(ExamId, EventKind) override {}
 
   Reception receive(const DeliveryJob& job);
   /// Their room is gone: no job is answered any more.

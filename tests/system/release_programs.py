@@ -30,7 +30,7 @@ def tree_of(commit: str) -> str:
         subprocess.run(["bash", "-o", "pipefail", "-c", 'git archive "$0" | tar -xC "$1.part"', name, tree],
                        cwd=ROOT, check=True)
         os.rename(tree + ".part", tree)
-    needs_default_clang = '"clang++"' in Path(tree, "CMakePresets.json").read_text("utf-8")
-    if needs_default_clang and subprocess.run([ROOT / "ops/setup", "--released"], check=False).returncode:
+    needs_old_packages = "find_package(date" in Path(tree, "CMakeLists.txt").read_text("utf-8")
+    if needs_old_packages and subprocess.run([ROOT / "ops/setup", "--released"], check=False).returncode:
         sys.exit(70)
     return tree

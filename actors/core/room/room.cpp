@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "actors/core/room/exam_lookup.hpp"
+#include "actors/core/room/replay/below_level_12.hpp"
 #include "actors/core/room/rules/children.hpp"
 #include "actors/core/room/rules/confinement.hpp"
 #include "actors/core/room/rules/filing.hpp"
@@ -118,33 +119,7 @@ Answer on_set_level(Context& ctx, const SetLevel& command) {
   const Level before = std::exchange(scalars.level, command.level);
   announce(ctx, EventKind::level_set, std::to_string(command.level.value));
   ctx.concerns_all_exams = true;
-  if (!levels::accepts_late_rejections(before) && levels::accepts_late_rejections(command.level)) {
-    keep_message_ids(ctx);
-  }
-  if (!levels::keeps_identities(before) && levels::keeps_identities(command.level)) {
-    reserve_removed_ids(ctx);
-  }
-  if (!levels::follows_parent(before) && levels::follows_parent(command.level)) {
-    std::vector<ExamId> to_update;  // by update_families(), which looks at the edited exams
-    ctx.state.briefs().each([&](const ExamBrief& exam) {
-      if (exam.has_parent || is_final(exam.state)) to_update.push_back(exam.id);
-    });
-    for (const ExamId id : to_update) (void)ctx.state.edit_exam(id);
-  }
-  if (!levels::knows_idle_exams(before) && levels::knows_idle_exams(command.level))
-    scalars.level_12_at = ctx.at;
-  if (!levels::drops_finished_shifts(before) && levels::drops_finished_shifts(command.level))
-    trim_crowded_roster(ctx);
-  if (before < routing::level_of_paediatric_preference &&
-      command.level >= routing::level_of_paediatric_preference)
-    give_to_free(ctx);
-  if (!levels::binds_texts(before) && levels::binds_texts(command.level))
-    replay::rise_to_level_13(ctx);
-  if (!levels::opens_late_report_task(before) && levels::opens_late_report_task(command.level)) {
-    for (const ExamId id : ctx.state.reported()) {
-      update_late_report_task(ctx, *ctx.state.exams().find(id));
-    }
-  }
+  replay::migrate_records(ctx, before);
   return {};
 }
 
@@ -268,7 +243,6 @@ Answer on_witness_audit(Context& ctx, const WitnessAudit& command) {
   Answer obey(Context& ctx, const Type& command) {                 \
     return check_and_apply<Needs::needs>(ctx, command, on_##name); \
   }
-#include "actors/core/room/replay/level_12.hpp"
 #include "messages/types/protocol/commands.inc"
 #undef COMMAND
 

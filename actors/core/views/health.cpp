@@ -70,10 +70,10 @@ void add_program_findings(const View& v, SiteId self, HealthFindings& rows) {
 
 }  // namespace
 
-std::string health_text(const HealthFindings& findings, bool with_dates) {
+std::string health_text(const HealthFindings& findings) {
   std::string text;
   for (const replies::HealthFinding& one : findings) {
-    const std::string date = with_dates && one.until ? '\t' + std::to_string(one.until->value) : "";
+    const std::string date = one.until ? '\t' + std::to_string(one.until->value) : "";
     const std::string line = one.kind + ' ' + one.subject + date + '\n';
     if (text.size() + line.size() <= limits::message_bytes) text += line;
   }

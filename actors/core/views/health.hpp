@@ -15,9 +15,8 @@ inline MemoKey health_key(SiteId node) { return {{}, MemoKind::health, {.high = 
 inline MemoKey health_key(KeyId program) { return {{}, MemoKind::health, {.low = program.value}}; }
 
 /// A memo's text: one line "KIND SUBJECT" for each finding that fits. A program's first line has
-/// its role instead of a kind. `with_dates` adds a tab and `until`, where there is one.
-std::string health_text(const std::vector<replies::HealthFinding>& findings,
-                        bool with_dates = false);
+/// its role instead of a kind. A tab and `until` follow, where there is one.
+std::string health_text(const std::vector<replies::HealthFinding>& findings);
 
 /// With the hospitals whose centres were all removed.
 std::vector<replies::HealthFinding> health_findings(const View& v, SiteId self);

@@ -12,6 +12,7 @@
 #include "actors/core/room/rules/shared_readings.hpp"
 #include "actors/core/views/readings_view.hpp"
 #include "actors/core/views/waits.hpp"
+#include "messages/encoding/encoding.hpp"
 #include "messages/hl7/reports/report.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/base/limits.hpp"
@@ -95,9 +96,7 @@ std::vector<CallItem> instructions_to_say(const View& v, const Exam& exam) {
 
 std::string shortened_report(const std::string& text) {
   if (text.size() <= limits::message_bytes) return text;
-  std::size_t end = limits::message_bytes;
-  while (end > 0 && (text[end] & 0xc0) == 0x80) --end;  // inside a character
-  return text.substr(0, end) + "…";
+  return std::string(encoding::truncate(text, limits::message_bytes)) + "…";
 }
 
 /// Each region is shortened by itself, so that the caller sees all of them.

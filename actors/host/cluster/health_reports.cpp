@@ -95,7 +95,7 @@ Result<void> HealthReports::report(Now now, KeyId key, Set<Role> roles, Findings
 void HealthReports::store(Now now, const MemoKey& key, const Findings& findings) {
   if (settings_.local_room || !is_in_service_) return;
   const Memo* stored = room_.state().memos().find(key);
-  const std::string text = views::health_text(findings, true);
+  const std::string text = views::health_text(findings);
   if (text == (stored ? stored->text : "") || now.boot < next_proposal_[key]) return;
   next_proposal_[key] = now.boot + 2_s;
   propose_(now, Remember{key, {}, text}, [](const Answer&) {});

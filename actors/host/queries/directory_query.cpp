@@ -17,15 +17,6 @@ namespace {
 
 constexpr std::size_t directory_reply_bytes = 32 * 1024;  // fits one client frame as Base64
 
-std::string part_as_base64(std::string_view bytes) {
-  constexpr int variant = sodium_base64_VARIANT_ORIGINAL;
-  std::string text(sodium_base64_encoded_len(bytes.size(), variant), '\0');
-  sodium_bin2base64(text.data(), text.size(), reinterpret_cast<const unsigned char*>(bytes.data()),
-                    bytes.size(), variant);
-  text.pop_back();  // the terminating zero
-  return text;
-}
-
 Result<replies::DirectoryPart> key_reply(const Directory& directory, std::string_view hex) {
   PublicKey bytes{};
   if (!support::from_hex(hex, bytes)) return Error{Errc::bad_value, {}};
@@ -49,7 +40,7 @@ Result<replies::DirectoryPart> DirectoryQuery::reply(const Directory& directory,
   const auto offset = views::number_in(is_conditional ? std::string() : argument, 0);
   if (!offset || *offset > bytes_.size()) return Error{Errc::bad_value, {}};
   result.offset = *offset;
-  result.part = part_as_base64(std::string_view(bytes_).substr(*offset, directory_reply_bytes));
+  result.part = support::to_base64(std::string_view(bytes_).substr(*offset, directory_reply_bytes));
   return result;
 }
 

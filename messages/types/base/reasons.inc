@@ -312,3 +312,5 @@ REASON(99, node_halted, "the node has halted and applies no more entries",
        "le nœud n'applique plus rien")
 REASON(100, node_leaderless, "the node has no leader", "le nœud n'a pas de majorité")
 REASON(101, not_tried, "not tried yet", "pas encore essayé")
+REASON(180, node_too_old, "the node runs a release before 0.4.0, and must be upgraded",
+       "le nœud a une version antérieure à la 0.4.0 : il faut le mettre à jour")

@@ -27,8 +27,6 @@ class ExamLookup {
   /// that a later find() sees it. Nothing is written to the log. Any thread; `done` on any thread.
   /// @param done Gets Errc::ok, or an error as from Intake::propose(), after the same timeout.
   virtual void catch_up(std::function<void(Errc)> done) = 0;
-  /// Of the room's rules when it was last looked at. Any thread.
-  virtual Level level() const { return Level{1}; }
 };
 
 }  // namespace vigie

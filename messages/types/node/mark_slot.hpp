@@ -7,9 +7,6 @@
 
 namespace vigie {
 
-/// Below it, the room takes a slot for an unconfirmed account.
-inline constexpr Level marks_level{11};
-
 struct MarkSlot {
   static constexpr std::uint8_t count = 32;
 

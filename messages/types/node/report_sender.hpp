@@ -36,9 +36,8 @@ class ReportSender {
   /// Takes a job back, unless its answer is being waited for: then its outcome comes as usual.
   /// Any thread.
   virtual void withdraw(ExamId exam, ReportVersion version, std::uint8_t recipient) = 0;
-  /// An exam was copied to the local room or, below level 11, has a protocol or preliminary report
-  /// that the ledger does not deliver. Any thread.
-  virtual void notify(ExamId exam, EventKind event) = 0;
+  /// An exam was copied to the local room. Any thread.
+  virtual void exam_copied() {}
 };
 
 }  // namespace vigie

@@ -15,6 +15,7 @@
 #include <deque>
 #include <optional>
 
+#include <nlohmann/json.hpp>
 #include "messages/support/text.hpp"
 #include "nodes/board/http/proxy.hpp"
 
@@ -358,7 +359,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
   void complain(int status, const std::string& text) {
     write({status,
            "application/json",
-           "{\"code\": \"bad_request\", \"text\": \"" + text + "\"}",
+           nlohmann::json{{"code", "bad_request"}, {"text", text}}.dump(),
            {{"Connection", "close"}}});
   }
 

@@ -8,6 +8,7 @@
 #include <utility>
 #include <variant>
 
+#include "messages/support/text.hpp"
 #include "nodes/board/exams/form.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
@@ -48,15 +49,9 @@ std::optional<tables::ImportFile> uploaded_file(const Json& file) {
   if (!file.is_object() || !file.value("name", Json()).is_string()) return std::nullopt;
   const auto content = file.find("content");
   if (content == file.end() || !content->is_string()) return std::nullopt;
-  const auto& text = content->get_ref<const std::string&>();
-  std::string bytes(text.size(), '\0');
-  std::size_t size = 0;
-  if (sodium_base642bin(reinterpret_cast<unsigned char*>(bytes.data()), bytes.size(), text.data(),
-                        text.size(), "\r\n", &size, nullptr, sodium_base64_VARIANT_ORIGINAL) != 0) {
-    return std::nullopt;
-  }
-  bytes.resize(size);
-  return tables::ImportFile{file.value("name", ""), std::move(bytes)};
+  auto bytes = support::from_base64(content->get_ref<const std::string&>());
+  if (!bytes) return std::nullopt;
+  return tables::ImportFile{file.value("name", ""), std::move(*bytes)};
 }
 
 Result<ImportRequest> import_request_in(const Json& body, bool applies) {

@@ -40,9 +40,9 @@ void LoginEvents::add(const LoginEvent& event, UtcTime now) {
 
 std::string LoginEvents::next_batch() {
   batch_ = std::min(lines_.size(), record_events_max);
-  std::string argument = R"({"events":[)";
-  for (std::size_t i = 0; i < batch_; ++i) argument += (i == 0 ? "" : ",") + lines_[i];
-  return argument + "]}";
+  Json events = Json::array();
+  for (std::size_t i = 0; i < batch_; ++i) events.push_back(Json::parse(lines_[i], nullptr, false));
+  return Json{{"events", std::move(events)}}.dump();
 }
 
 void LoginEvents::acknowledge(UtcTime now) {

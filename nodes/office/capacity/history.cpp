@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include <nlohmann/json.hpp>
 #include "messages/replies/workload.hpp"
 
 namespace vigie::capacity {
@@ -67,7 +68,7 @@ Error malformed_reply() { return {Errc::malformed, "the node's reply about the w
 
 }  // namespace
 
-std::string history_argument(int weeks) { return "{\"days\":" + std::to_string(7 * weeks) + '}'; }
+std::string history_argument(int weeks) { return nlohmann::json{{"days", 7 * weeks}}.dump(); }
 std::string present_argument() { return history_argument(0); }
 
 Result<History> parse_history(std::string_view json) {

@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "config/settings/settings.hpp"
+#include "messages/encoding/encoding.hpp"
 #include "messages/hl7/syntax/ack.hpp"
 #include "messages/hl7/syntax/mllp.hpp"
 #include "messages/replies/exam.hpp"
@@ -353,8 +354,7 @@ void Demo::print_step(const std::string& where, const std::string& text) const {
 void Demo::print_message(const std::string& message) const {
   constexpr std::size_t bytes_max = 84;
   for (const std::string& segment : support::split(message, "\r")) {
-    std::size_t size = std::min(segment.size(), bytes_max);
-    while (size < segment.size() && (segment[size] & 0xc0) == 0x80) --size;  // inside a character
+    const std::size_t size = encoding::truncate(segment, bytes_max).size();
     print_step("", "  " + segment.substr(0, size) + (size < segment.size() ? "..." : ""));
   }
 }

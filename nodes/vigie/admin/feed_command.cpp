@@ -155,7 +155,7 @@ std::optional<HospitalAnswer> deliver(const hospital::LiveFeed& live,
   door::DoorTimes times;
   times.reports_first_refusal = true;
   door::Loop loop;
-  door::NameResolver names(loop.inbox());
+  dns::NameResolver names(std::bind_front(&hospital::Inbox::post, loop.inbox()));
   door::MllpClient client(loop, names, times, live, std::move(certificates), [](const auto&) {});
   client.enqueue(message.id, {}, std::move(message.bytes),
                  [&](SendOutcome outcome, std::string text) {

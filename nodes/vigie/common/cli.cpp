@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "config/settings/directory_file.hpp"
+#include "messages/encoding/encoding.hpp"
 #include "messages/replies/roster.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/person_label.hpp"
@@ -446,10 +447,7 @@ void print_table(const std::vector<std::vector<std::string>>& rows) {
 }
 
 void write_table(std::ostream& out, const std::vector<std::vector<std::string>>& rows) {
-  const auto shown = [](const std::string& text) {  // signs, not bytes
-    return static_cast<std::size_t>(
-        std::count_if(text.begin(), text.end(), [](char c) { return (c & 0xc0) != 0x80; }));
-  };
+  const auto shown = encoding::character_count;
   std::vector<std::size_t> widths;
   for (const auto& row : rows) {
     widths.resize(std::max(widths.size(), row.size()));

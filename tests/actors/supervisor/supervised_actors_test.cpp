@@ -164,7 +164,6 @@ class Rig final : Intake, ReportSender {
     sending.emplace(job->exam, std::move(done));
   }
   void withdraw(ExamId exam, ReportVersion, std::uint8_t) override { sending.erase(exam); }
-  void notify(ExamId, EventKind) override {}
 
   Config config_;
   caf::actor_system system_{config_};

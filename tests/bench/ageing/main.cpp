@@ -82,7 +82,6 @@ class Listener : Intake, ExamLookup {
     done(room::recall(room_.state(), keys));
   }
   void catch_up(std::function<void(Errc)> done) override { done(Errc::ok); }
-  Level level() const override { return room_.level(); }
 
   const room::Room& room_;
   Player& player_;

@@ -138,7 +138,7 @@ class Typing(EndToEnd):
         with open(file, "wb") as out:
             out.write("hématome".encode("latin-1"))
         reader.type("signer")
-        refuses("Latin-1")
+        refuses("Windows-1252")
         with open(file, "wb") as out:
             out.write("\ufeffhématome\r\n\r\nopéré\r\n".encode())
         reader.type("signer")

@@ -22,7 +22,7 @@ replies::ExamDetail exam_with_items(std::vector<hl7::ContextItem> context,
                                     std::vector<Concern> unacked = {}) {
   hl7::Sealed payload;
   for (const auto& item : context)
-    payload.context.push_back(hl7::released_item(item.code, item.text));
+    payload.context.push_back(hl7::parse_sentence(item.code, item.text));
   replies::ExamDetail exam;
   exam.sealed = hl7::seal(payload).value();
   if (!unacked.empty()) exam.flags = {"unacked_change"};

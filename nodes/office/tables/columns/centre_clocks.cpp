@@ -6,18 +6,13 @@
 #include "config/zones/zones.hpp"
 
 namespace vigie::tables {
-namespace {
-
-constexpr UtcTime offsets_until{2'145'916'800'000};  // 2038: as far as every zone file reaches
-
-}  // namespace
 
 Result<CentreClocks> CentreClocks::of(const Directory& directory) {
   CentreClocks clocks;
   clocks.zones_ = settings::centre_zones(directory);
   for (const auto& [centre, zone] : clocks.zones_) {
     if (clocks.offsets_.contains(zone)) continue;
-    auto offsets = zones::offsets_of(zone, UtcTime{}, offsets_until);
+    auto offsets = zones::offsets_of(zone, UtcTime{}, zones::far_future);
     if (!offsets) return offsets.error();
     clocks.offsets_.emplace(zone, std::move(offsets).value());
   }

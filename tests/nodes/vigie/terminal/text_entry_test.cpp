@@ -66,7 +66,7 @@ TEST_F(WritingTest, WhatIsTooLongOrNoUtf8StaysToBeEdited) {
   EXPECT_TRUE(sent_.empty());
   EXPECT_TRUE(writing.take("modifier"));
   writing.replace("h\xe9matome\n");
-  EXPECT_TRUE(has_printed("Latin-1")) << printed_;
+  EXPECT_TRUE(has_printed("Windows-1252")) << printed_;
   writing.take("oui");
   EXPECT_TRUE(sent_.empty());
   EXPECT_TRUE(writing.take("editeur"));
