@@ -81,13 +81,13 @@ def sent_texts(staff: Staff, exam: str) -> list[str]:
 
 
 def test_a_board_before_0_4_0_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
-    replies: dict[str, object] = {"me": {"roles": ["reader"]}}
-    monkeypatch.setattr(Board, "call", lambda self, method, path: (200, replies[path]))
+    replies: dict[str, object] = {"me": (200, {"roles": ["reader"]})}
+    monkeypatch.setattr(Board, "call", lambda self, method, path: replies[path])
     board = Board("http://localhost", "token", None)
-    for state in ({"mode": "off", "is_submitted": False}, {"code": "no_leader"}):
+    for state in ((200, {"mode": "off", "is_submitted": False}), (503, {"code": "no_leader"}), (502, {})):
         replies["reader"] = state
         board.identify()
-    for state in ({"mode": "off"}, {"code": "not_found"}):
+    for state in ((200, {"mode": "off"}), (404, {"code": "not_found"})):
         replies["reader"] = state
         with pytest.raises(vigie.Refused, match="before 0.4.0"):
             board.identify()

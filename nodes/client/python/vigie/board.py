@@ -74,9 +74,9 @@ class Board:
             raise Refused(f"no board has this URL (HTTP {status}; redirects are not followed)", "not_found")
         if "reader" not in me["roles"]:
             raise Refused("this token is not a reader's: create one with --role reader", "unauthorised")
-        state = self.call("GET", "reader")[1]
-        # Every state has `is_submitted` since 0.4.0, and a reply with `code` is an error.
-        if state.get("code") == "not_found" or not state.keys() & {"code", "is_submitted"}:
+        status, state = self.call("GET", "reader")
+        # Every state has `is_submitted` since 0.4.0.
+        if state.get("code") == "not_found" or (status == 200 and "is_submitted" not in state):
             raise Refused("this board runs a release before 0.4.0, and must be upgraded", "not_found")
         return me, state
 
