@@ -6,6 +6,9 @@ from pathlib import Path
 PAGES = ("ops/docs/sdk.md", "ops/docs/reading-clients.md")
 #: What the library alone uses, in the headers that those pages name as the reference.
 INTERNAL = re.compile(r"(?s)(\n private:|// What the client tells|class (Lane|SessionRouter) \{).*?\n\};")
+#: Types and members that the documented ones need, or that the pages name only in prose.
+IMPLIED = {"Reason", "Request", "Concern", "Centre", "Endpoint", "address", "text_of", "frames", "local_frames",
+           "local_news"}
 NAMESPACES = {"vigie", "client", "settings", "link"}
 
 
@@ -22,7 +25,7 @@ def shown(root: Path) -> tuple[set[str], set[str]]:
     words = set(re.findall(r"\w+", re.sub(r"//.*", "", code)))
     words.update(re.findall(r"(?m)^(?:struct|enum) (\w+)", read("messages/schema/vigie.capnp")),
                  re.findall(r"(?m)^COMMAND\((\w+)", read("messages/types/protocol/commands.inc")))
-    return headers, words - {"Lane", "is_open", "limits"}  # there by chance
+    return headers, (words | IMPLIED) - {"Lane", "limits"}  # those are there by chance
 
 
 def is_documented(line: str, root: Path) -> bool:
@@ -30,6 +33,8 @@ def is_documented(line: str, root: Path) -> bool:
     kind, _, name = line.partition(" ")
     if kind != "c++":
         return kind != "header" or name in headers
+    if name == "vigie::is_open":  # of an Exam, unlike Assignment::is_open
+        return False
     parts = [part for part in name.split("::") if part not in NAMESPACES]
     # A documented type of the protocol comes with all its members.
     return set(parts if name.startswith("vigie::client::") else parts[:1]) <= words
