@@ -1,5 +1,5 @@
 // A client's report that it has read its frames. It is written as the end of a subscription that
-// cannot exist, so that a node of an earlier release accepts and ignores it.
+// cannot exist.
 #pragma once
 
 #include <cstdint>

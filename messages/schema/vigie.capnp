@@ -89,7 +89,7 @@ struct ClientMessage {
 }
 
 struct UploadPart {
-  # From level 9 on, for an administrator's key: a part of a ClientFrame that holds one
+  # For an administrator's key: a part of a ClientFrame that holds one
   # applyDirectory request and is too large to send whole. The node replies to each part with an
   # UploadAck, and handles the frame once it is complete.
 
@@ -230,7 +230,7 @@ enum QueryKind {
   # argument is the person's id.
   search @11;
   # Open and closed exams that match the argument. From here on the argument is a JSON object of at most
-  # 4,096 bytes, and a node whose Welcome has no `nodeLevel` replies unknown_command or too_large.
+  # 4,096 bytes.
   audit @12;
   # For an auditor: this node's audit trail.
   patient @13;
@@ -315,7 +315,7 @@ struct Welcome {
   keyUntil @14 :Int64 $means(moment);
   # When the client's key ends: UTC, ms. 0: never, or not provided.
   nodeLevel @15 :UInt16;
-  # The highest level that this node supports. 0: level 8 or below.
+  # The highest level that this node supports. Do not use a node below 12.
   room @16 :UInt64;
   # The room that this connection serves, as in Hello.
 }
@@ -683,7 +683,7 @@ enum VitalCue {
 }
 
 struct Assessment {
-  # From level 10 on. The entry node sets it; clients leave it out.
+  # The entry node sets it; clients leave it out.
   impact @0 :Impact;
   concerns @1 :UInt16;
   # 1 side, 2 procedure, 4 modality, 8 region, 16 injection, 32 patient, 64 hazard, 128 cancellation,
@@ -691,14 +691,14 @@ struct Assessment {
   changesFiling @2 :Bool;
   # The patient, or a number by which the hospital files the report, became known or changed.
   hasNewText @3 :Bool;
-  # From level 11 on: the order has clinical text that it did not have, whatever it says.
+  # The order has clinical text that it did not have, whatever it says.
   newHazards @4 :UInt16;
-  # From level 12 on, what is new or worse: 1 allergy, 2 kidneys, 4 implant, 8 pregnancy, 16 a known precaution,
+  # What is new or worse: 1 allergy, 2 kidneys, 4 implant, 8 pregnancy, 16 a known precaution,
   # 32 any other danger, 64 a critical value of another analyte. With 0, a stop applies to every protocol.
   liftedHazards @5 :UInt16;
   # Likewise, what the order no longer has.
   setsVitalCue @6 :Bool;
-  # From level 12 on: `vitalCue` replaces the exam's.
+  # `vitalCue` replaces the exam's.
   vitalCue @7 :VitalCue;
   questionSide @8 :Side;
   # From level 13 on: left or right, if the clinical question names only that one.
@@ -733,7 +733,7 @@ struct Submit {
   asSent @4 :List(ExamRequest);
   # Set by the entry node: each request before the node completed it, or none.
   twins @5 :List(Twin);
-  # Set by the entry node, from level 10 on; at most 1,024.
+  # Set by the entry node; at most 1,024.
 }
 
 struct Amend {
@@ -767,7 +767,7 @@ struct AskInfo {
   # The exam waits until the requester has answered.
   exam @0 :UInt64 $means(exam);
   question @1 :Data $means(words);
-  # At most `details`; 128 bytes below level 10. After 8 answers, further questions get limit_reached.
+  # At most `details`. After 8 answers, further questions get limit_reached.
 }
 
 struct ProvideInfo {
@@ -788,9 +788,9 @@ struct Accept {
   # Sets the modality if the request has none; otherwise `unknown`.
   region @5 :Region;
   instructions @6 :Text;
-  # From level 9 on: free text for the technologist; at most `details`.
+  # Free text for the technologist; at most `details`.
   revision @7 :UInt32;
-  # From level 10 on: the exam's `revision` as the user saw it. If the order has changed since, the
+  # The exam's `revision` as the user saw it. If the order has changed since, the
   # reply is `stale`. 0: from level 13 on, the revision at the claim or at the last review; the reason is
   # then `revision_needed`.
   checklist @8 :Checklist;
@@ -805,7 +805,7 @@ enum CheckAnswer {
 }
 
 struct Checklist {
-  # From level 11 on: what the regulator knows when giving a protocol. No answer is required.
+  # What the regulator knows when giving a protocol. No answer is required.
   allergy @0 :CheckAnswer;
   renal @1 :CheckAnswer;
   implant @2 :CheckAnswer;
@@ -841,7 +841,7 @@ struct AcquisitionComplete {
   partial @4 :Bool;
   # A regulator released the exam before all images arrived.
   dose @5 :Text;
-  # From level 9 on: the radiation dose with its unit, for the report; at most 256 bytes. It replaces an
+  # The radiation dose with its unit, for the report; at most 256 bytes. It replaces an
   # earlier one, also after the exam has become READY.
 }
 
@@ -909,17 +909,16 @@ struct ReportText {
   text @4 :Data $means(words);
   # At most `report`.
   critical @5 :Text;
-  # The code of a critical finding that the hospital must acknowledge. For a preliminary report, from
-  # level 9 on.
+  # The code of a critical finding that the hospital must acknowledge.
   revision @6 :UInt32;
   # The exam's `revision` as the author saw it. 0: the one that they accepted or last acknowledged. If
   # the patient, side, procedure, modality, region or injection has changed since, the text is stored and
   # not sent. The reply is then `stale` with the reason `request_changed`, and the reader still has the exam.
   seen @7 :UInt64;
-  # For `sign`, from level 12 on: the exam's `result_index` when the author was shown its `opinions`.
+  # For `sign`: the exam's `result_index` when the author was shown its `opinions`.
   # An answer that they were not shown opens the task `unread_answer`.
   countersigns @8 :UInt64;
-  # For `sign` of a review, from level 12 on: the text becomes the reviewed exam's report, signed by the
+  # For `sign` of a review: the text becomes the reviewed exam's report, signed by the
   # reviewer. Give the review's `countersign.index` as it was shown. If the text under review has changed
   # since, the reply is `stale` with the reason `reviewed_text_changed`, and the reviewer still has the
   # review. 0: the text is only an answer to the author.
@@ -955,13 +954,13 @@ struct ReviseProtocol {
 }
 
 struct AckReport {
-  # From level 11 on: the hospital has opened this version, which no feed has acknowledged.
+  # The hospital has opened this version, which no feed has acknowledged.
   exam @0 :ExamRef;
   version @1 :UInt16;
 }
 
 struct AckInstructions {
-  # From level 12 on: the sender has seen the exam's instructions to their role.
+  # The sender has seen the exam's instructions to their role.
   exam @0 :ExamRef;
   through @1 :UInt32;
   # The number of the newest instruction that was shown. 1: none, since numbers start at 2.
@@ -973,7 +972,7 @@ struct AckInstructions {
 }
 
 struct RecordCall {
-  # From level 12 on: the sender has phoned the protocol and the pending instructions to the hospital.
+  # The sender has phoned the protocol and the pending instructions to the hospital.
   exam @0 :UInt64 $means(exam);
   to @1 :Text;
   # The function of the person who answered.
@@ -982,7 +981,7 @@ struct RecordCall {
 }
 
 struct DeferWait {
-  # From level 12 on: postpones the escalation of a wait. A higher urgency ends the deferral.
+  # Postpones the escalation of a wait. A higher urgency ends the deferral.
   exam @0 :UInt64 $means(exam);
   wait @1 :Text;
   # A name from the exam's `waits`.
@@ -1049,14 +1048,14 @@ struct AnswerCancel {
 }
 
 struct TellResult {
-  # Records that a result was communicated orally. From level 12 on, it settles a critical result.
+  # Records that a result was communicated orally. It settles a critical result.
   exam @0 :UInt64 $means(exam);
   to @1 :Text;
   # The function of the person who was informed.
   text @2 :Text;
-  # Without patient data. At most `details`; 128 bytes below level 10.
+  # Without patient data. At most `details`.
   seen @3 :UInt64;
-  # From level 12 on: the exam's `result_index` as the caller saw it. A newer result still needs its
+  # The exam's `result_index` as the caller saw it. A newer result still needs its
   # call, and the reply is then `ok` with the reason `newer_result`. 0: from level 13 on, the results
   # that existed when the task to phone them opened; a reader's call covers only their own marks.
 }
@@ -1086,10 +1085,10 @@ struct ReviseReport {
   text @3 :Data $means(words);
   # At most `report`.
   critical @4 :Text;
-  # The code of a critical finding that the hospital must acknowledge. From level 9 on; ignored for a
+  # The code of a critical finding that the hospital must acknowledge. Ignored for a
   # withdrawal.
   dropsCritical @5 :Bool;
-  # From level 10 on, a correction without `critical` keeps the report's mark unless this is set.
+  # A correction without `critical` keeps the report's mark unless this is set.
   revision @6 :UInt32;
   # As in ReportText; ignored for a withdrawal.
   seen @7 :UInt64;
@@ -1112,7 +1111,7 @@ struct ConfirmReport {
 }
 
 struct ResendReport {
-  # By support, the duty head or an administrator, from level 9 on: makes deliveries pending again, also
+  # By support, the duty head or an administrator: makes deliveries pending again, also
   # those of a closed exam.
   # Later versions follow the one that is sent again, so that the hospital receives the newest text last.
   exam @0 :UInt64 $means(exam);
@@ -1125,14 +1124,14 @@ struct ResendReport {
 }
 
 struct RecordDose {
-  # From level 11 on: records the radiation dose, without completing the images.
+  # Records the radiation dose, without completing the images.
   exam @0 :ExamRef;
   dose @1 :Text;
   # With its unit; 1 to 256 bytes. It replaces an earlier one.
 }
 
 struct AckChange {
-  # From level 9 on: the technologist or reader who has the exam has seen a change that came after the protocol.
+  # The technologist or reader who has the exam has seen a change that came after the protocol.
   # The command repeats the values that were shown. It is refused as `stale` if the order has changed again.
   exam @0 :ExamRef;
   modality @1 :Modality;
@@ -1234,7 +1233,7 @@ struct CloseTask {
   revision @3 :UInt32;
   # As in Accept, for reviewChange, ackChange and `samePatient`. 0: the revision when the task opened.
   samePatient @4 :Bool;
-  # For the task `identity`, from level 12 on: the exam takes the identity that its warning names.
+  # For the task `identity`: the exam takes the identity that its warning names.
   # Otherwise it keeps its patient.
   seen @5 :UInt64;
   # For `unread_answer`: the exam's `result_index` as it was shown. A newer answer keeps its task.
@@ -1289,7 +1288,6 @@ struct AskRead {
   # The parent exam cannot be signed until this reading is done.
   question @6 :Text;
   # Refused with `bad_value` if it is empty or left out. Without patient data. At most `details`;
-  # 128 bytes below level 10.
 }
 
 struct TakeDuty {
@@ -1405,23 +1403,23 @@ enum DeliveryOutcome {
   acked @1;
   failed @2;
   rejected @3;
-  # From level 10 on: after an acknowledgement.
+  # After an acknowledgement.
   unwanted @4;
-  # From level 10 on: the feed takes no preliminary reports.
+  # The feed takes no preliminary reports.
   unanswered @5;
-  # From level 11 on, like the next two. The message stays pending.
+  # Like the next two, the message stays pending.
   refused @6;
   refusedAfterCommit @7;
 }
 
 struct NotifySender {
-  # From a node, from level 11 on: sends this feed the exam's ending, or the notice that it was not cancelled.
+  # From a node: sends this feed the exam's ending, or the notice that it was not cancelled.
   exam @0 :UInt64 $means(exam);
   feed @1 :Text;
 }
 
 struct NoteLinks {
-  # From a node, from level 11 on: replaces these records of its centre's feeds; at most 256.
+  # From a node: replaces these records of its centre's feeds; at most 256.
   links @0 :List(LinkRecord);
   isStopping @1 :Bool;
   # The node is about to stop, as its operator has asked.
@@ -1446,7 +1444,7 @@ struct LinkDirection {
 }
 
 struct AmendClosed {
-  # From a node, from level 11 on: reopens a closed exam to follow a merge or move of its patient.
+  # From a node: reopens a closed exam to follow a merge or move of its patient.
   exam @0 :UInt64 $means(exam);
   change @1 :Amend;
   record @2 :Data;
@@ -1476,7 +1474,7 @@ struct ReaderContact {
 }
 
 struct RotateKey {
-  # From level 7 on: adds a new key beside an old one, for the same person or centre and with the same
+  # Adds a new key beside an old one, for the same person or centre and with the same
   # expiry date.
   key @0 :UInt32;
   # The old key's id, as in Welcome.key and the directory; 0: this connection's key.
@@ -1487,7 +1485,7 @@ struct RotateKey {
 }
 
 struct ChangeKey {
-  # From level 9 on, by an administrator: confirms, dates or revokes one person's key. If anything
+  # By an administrator: confirms, dates or revokes one person's key. If anything
   # changes, the directory's version grows by one. Refused if it would leave no administrator with a
   # key that stays valid.
   key @0 :Data;
@@ -1506,7 +1504,7 @@ struct ChangeKey {
 }
 
 struct MoveSite {
-  # From level 9 on, by an administrator: changes the address at which the other nodes reach a centre.
+  # By an administrator: changes the address at which the other nodes reach a centre.
   site @0 :Text;
   # Its name.
   address @1 :Text;
@@ -1514,7 +1512,7 @@ struct MoveSite {
 }
 
 struct WitnessAudit {
-  # From level 9 on, by a node: the head of its audit trail. Changes no state.
+  # By a node: the head of its audit trail. Changes no state.
   site @0 :UInt16 $means(site);
   sequence @1 :UInt64;
   hash @2 :Data;
@@ -1524,7 +1522,7 @@ struct WitnessAudit {
 }
 
 struct Forget {
-  # From level 9 on: erases closed exams on every node, all or none. It cannot be undone.
+  # Erases closed exams on every node, all or none. It cannot be undone.
   through @0 :UInt64;
   # From a node: every exam that was closed up to this log index.
   keepDays @1 :UInt32;
@@ -1539,13 +1537,13 @@ struct Forget {
   unmatched @6 :List(Bits128);
   # From an auditor: the keys of studies and AI results that have no exam; at most 1,024.
   memos @7 :List(MemoKey);
-  # From an auditor, from level 10 on; at most 1,024.
+  # From an auditor; at most 1,024.
   listedUnder @8 :UInt32 $means(establishment);
   # Set by the entry node: the hospital under which its `patient` query has listed all of `exams`.
 }
 
 struct StoreAccount {
-  # From level 9 on, by a board: stores a person's account. The answer's index is its new revision.
+  # By a board: stores a person's account. The answer's index is its new revision.
   key @0 :Data;
   # The person's public key, 32 bytes.
   revision @1 :UInt64;
@@ -1555,7 +1553,7 @@ struct StoreAccount {
 }
 
 struct PostMessage {
-  # From level 9 on. Everybody who may see the exam's clinical data can read the message.
+  # Everybody who may see the exam's clinical data can read the message.
   exam @0 :UInt64 $means(exam);
   message @1 :UInt64;
   # A random id that the client chooses once for each message, so that a repeated request stores one.
@@ -1566,7 +1564,7 @@ struct PostMessage {
 }
 
 struct ReadMessages {
-  # From level 9 on: marks the exam's messages to the sender's role as read.
+  # Marks the exam's messages to the sender's role as read.
   exam @0 :UInt64 $means(exam);
   through @1 :UInt64;
   # The id of the newest message that was shown. 0: from level 13 on, only the oldest unread one, unless
@@ -1584,7 +1582,7 @@ enum StudyState {
 }
 
 struct NoteStudy {
-  # From level 9 on, by a PACS gateway: the state of one study. The waiting room matches it to an exam
+  # By a PACS gateway: the state of one study. The waiting room matches it to an exam
   # by hospital, by accession number or UID, and by patient. It may be repeated.
   establishment @0 :UInt32 $means(establishment);
   study @1 :Text;
@@ -1621,7 +1619,7 @@ enum StudyAction {
 }
 
 struct SettleStudy {
-  # From level 9 on: a regulator's decision on a study. No gateway overrides it.
+  # A regulator's decision on a study. No gateway overrides it.
   exam @0 :UInt64 $means(exam);
   # The exam to link to or unlink from. Optional for dismiss.
   establishment @1 :UInt32 $means(establishment);
@@ -1643,7 +1641,7 @@ enum Verdict {
 }
 
 struct NoteFinding {
-  # From level 9 on: one result of an AI engine, matched as a study is. A result without an exam is kept
+  # One result of an AI engine, matched as a study is. A result without an exam is kept
   # for 24 hours. `positive` and `doubt` raise the urgency as AddFinding does.
   establishment @0 :UInt32 $means(establishment);
   accession @1 :Text;
@@ -1663,7 +1661,7 @@ struct NoteFinding {
 }
 
 struct FoundLocalRoom {
-  # From level 9 on, like the next seven. From a node: makes an empty room its local room. Sent again
+  # From a node: makes an empty room its local room. Sent again
   # with the same `room`, it only replaces an older directory.
   room @0 :UInt64;
   # The id of this opening: its time, in UTC milliseconds.
@@ -1674,7 +1672,7 @@ struct FoundLocalRoom {
   lastSequence @4 :UInt64;
   # The exam numbers of the room start above it.
   level @5 :UInt16;
-  # That of the shared room. A local room has at least level 9.
+  # That of the shared room.
 }
 
 struct ReadHere {
@@ -1698,7 +1696,7 @@ struct ImportExams {
   records @0 :List(Data);
   # At most 1,024. Each is a moved exam with its child exams (ops/docs/format-history.md).
   twins @1 :List(Twin);
-  # From level 10 on; at most 1,024.
+  # At most 1,024.
 }
 
 struct RemovedExam {
@@ -1790,7 +1788,7 @@ struct SeenMemo {
 }
 
 struct Remember {
-  # From a node, from level 10 on: stores or replaces a memo. Without payloads and text, erases it.
+  # From a node: stores or replaces a memo. Without payloads and text, erases it.
   key @0 :MemoKey;
   payloads @1 :List(Data);
   # At most 8, each at most `sealed`.
@@ -1799,7 +1797,7 @@ struct Remember {
 }
 
 struct NoteRefusedOrder {
-  # From a node, from level 10 on: its listener has refused an HL7 order.
+  # From a node: its listener has refused an HL7 order.
   hospital @0 :UInt32 $means(establishment);
   subject @1 :UInt64;
   content @2 :UInt64;
@@ -1813,7 +1811,7 @@ struct NoteRefusedOrder {
 }
 
 struct AcceptInvitation {
-  # From level 10 on: exchanges an open invitation for the key of its holder's new account.
+  # Exchanges an open invitation for the key of its holder's new account.
   invitation @0 :Data;
   # The secret of the invitation link, 32 bytes.
   key @1 :Data;
@@ -1821,19 +1819,19 @@ struct AcceptInvitation {
 }
 
 struct ConfirmResend {
-  # From level 10 on: records that a hospital has resent what a lost centre may have held.
+  # Records that a hospital has resent what a lost centre may have held.
   hospital @0 :UInt32 $means(establishment);
   through @1 :UInt64;
   # Requests after this log index stay.
 }
 
 struct RetirePerson {
-  # From level 10 on: a person leaves. Their roles, keys, sessions and shifts end.
+  # A person leaves. Their roles, keys, sessions and shifts end.
   person @0 :UInt32 $means(person);
 }
 
 struct ClearRefusedOrders {
-  # From level 10 on: a hospital's refused orders have been dealt with.
+  # A hospital's refused orders have been dealt with.
   hospital @0 :UInt32 $means(establishment);
   subject @1 :UInt64;
   # 0: any.
@@ -1867,19 +1865,19 @@ struct ClockCorrection {
   # From the leader: changes the offset between UTC and federation time, by at most one second.
   offsetChangeMs @0 :Int64;
   since @1 :Int64;
-  # From level 10 on: the federation time from which the new offset applies. It lifts the bound.
+  # The federation time from which the new offset applies. It lifts the bound.
   offsetBeforeMs @2 :Int64;
   # With `since`: the command is refused unless this is the current offset.
 }
 
 struct SkipExamNumbers {
-  # Written by `vigie recover` (level 9). Every centre's next exam gets a higher sequence number, so
+  # Written by `vigie recover`. Every centre's next exam gets a higher sequence number, so
   # that no number from the lost entries is issued again. At most 2^35.
   through @0 :UInt64;
 }
 
 struct SetLevel {
-  # From an administrator or the leader: raises the feature level, once every voter supports it.
+  # From an administrator or a node: raises the feature level, once every voter supports it.
   level @0 :UInt16;
 }
 
@@ -1920,7 +1918,7 @@ struct Proposal {
   # another hash gets `request_reused`.
   command @7 :Command;
   followUp @8 :Batch;
-  # From level 10 on: what the entry node adds to a client's order.
+  # What the entry node adds to a client's order.
   nodeKey @9 :UInt32;
   # The id of that node's key.
 }
@@ -2292,7 +2290,7 @@ struct Event {
   mode @13 :ReaderMode;
   # For readerChanged and sessionAttached: the reader's mode after the event.
   missedOffer @14 :Bool;
-  # With `mode`, from level 10 on: the reader is away because an offer expired.
+  # With `mode`: the reader is away because an offer expired.
 }
 
 struct Bits128 {
@@ -2320,9 +2318,9 @@ enum Role {
   agency @13;
   # A regional health agency, which sees statistics for its area but no exams.
   auditor @14;
-  # From level 9 on. Reads the audit trail, and finds, exports and erases a patient's data.
+  # Reads the audit trail, and finds, exports and erases a patient's data.
   board @15;
-  # From level 9 on. A board's own key, which stores accounts and records logins.
+  # A board's own key, which stores accounts and records logins.
 }
 
 struct Directory {
@@ -2357,11 +2355,11 @@ struct Directory {
   patientSecret @16 :Bits128;
   # Only in the log entry that founds a federation; ignored elsewhere, and never sent to a client.
   swaps @17 :List(RosterSwap);
-  # From level 9 on: what SetShift changed, the oldest first; at most 8,192. Ignored in applyDirectory.
+  # What SetShift changed, the oldest first; at most 8,192. Ignored in applyDirectory.
   setsInjection @18 :Bool;
   # In applyDirectory. False: each protocol keeps its current `injection`.
   former @19 :List(PartyIdentity);
-  # From level 10 on: replaced and removed identities, the oldest first. Ignored in applyDirectory.
+  # Replaced and removed identities, the oldest first. Ignored in applyDirectory.
   setsProcedureCodes @20 :Bool;
   # In applyDirectory. False: each protocol keeps its current `procedureCodes`.
 }
@@ -2493,9 +2491,8 @@ struct Site {
   # The named posts, as many as `posts`; a reader must attach at a free one. Empty: posts are only
   # counted. At most 1,024.
   displayName @13 :Text;
-  # From level 9 on: its name on screens and documents.
+  # Its name on screens and documents.
   worksAlone @14 :WorksAlone;
-  # From level 9 on.
 }
 
 enum WorksAlone {
@@ -2633,7 +2630,7 @@ struct Establishment {
   aeTitle @14 :Text;
   # The AE title of its archive, for retrieval by C-MOVE.
   displayName @15 :Text;
-  # From level 9 on, like the next two: its real name, for screens and documents.
+  # Its real name, for screens and documents.
   address @16 :Text;
   # Its postal address; at most 256 bytes.
   imagesFromPacs @17 :Bool;
@@ -2710,7 +2707,7 @@ struct Key {
   until @7 :Int64 $means(moment);
   # The validity period: UTC, ms. `until` is exclusive; 0: no limit.
   role @8 :Role;
-  # From level 9 on: the only role in which a person's key can act. none: all roles of the person.
+  # The only role in which a person's key can act. none: all roles of the person.
 }
 
 enum Injection {
@@ -2736,9 +2733,8 @@ struct Protocol {
   collegial @8 :Bool;
   # A second reader is invited when the reading starts.
   injection @9 :Injection;
-  # From level 10 on.
   procedureCodes @10 :List(Text);
-  # From level 11 on: the CCAM or LOINC codes that it covers; at most 64.
+  # The CCAM or LOINC codes that it covers; at most 64.
 }
 
 struct Rules {
@@ -2773,7 +2769,7 @@ struct Rules {
   overflowClose @27 :Int64;
   noShow @28 :Int64 = 300000;
   needToKnow @29 :Bool;
-  # From level 9 on, like the next two. A person sees only the patients that their work requires.
+  # A person sees only the patients that their work requires.
   keepClosed @30 :UInt32;
   # Days until a closed exam is erased. 0: it is kept for ever.
   secondFactor @31 :Bool;
@@ -3112,7 +3108,7 @@ struct RaftMessage {
       bytes @26 :Data;
       # At most 262,144.
       compressed @35 :Bool;
-      # `bytes` is a zlib stream. Only sent to a node that supports level 12.
+      # `bytes` is a zlib stream.
     }
     snapshotAnswer :group {
       # Asks for chunk `next` of the snapshot at `index`.
@@ -3130,7 +3126,7 @@ struct LogEntry {
   kind @2 :UInt8;
   # 0 a leader's first entry of its term, 1 a command, 2 a change of members.
   payload @3 :Data;
-  # At most 524,288; from level 9 on, 8,388,608.
+  # At most 8,388,608.
   checksum @4 :UInt32;
   # Over index, term, kind and payload, computed when the leader appended the entry. 0: not provided.
 }

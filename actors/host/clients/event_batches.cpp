@@ -53,8 +53,7 @@ void EventBatches::add_pending_deliveries(ExamId id, AppliedBatch& batch) const 
     if (!room::levels::binds_texts(room_.level())) room::replay::infer_bases(job->record);
     job->dates = batch.dates;
     job->index = batch.to;
-    const bool keeps_older_id =
-        !row.detail.empty() && !row.is_refused();  // room::keep_message_ids()
+    const bool keeps_older_id = !row.detail.empty() && !row.is_refused();  // replay/level_rises.cpp
     job->has_exam_in_id = !keeps_older_id;
     job->is_sole_sender = shell_.has_served && batch.to >= shell_.held.index &&
                           directory().establishment(exam->request.establishment)->doors.size() == 1;

@@ -132,6 +132,7 @@ void Leadership::extend_calendars(Now now) {
   const auto horizon = room_.directory().horizon();
   const UtcTime utc = room_.state().utc();
   if (!settings_.expand_calendars || !horizon || now.boot < extend_calendars_at_) return;
+  if (room_.level() < level_min) return;  // the rise may change the directory
   const bool begins_later = std::ranges::any_of(
       room_.directory().calendars,
       [&](const Calendar& c) { return !c.turns.empty() && c.turns.front().at > utc; });

@@ -49,10 +49,10 @@ inline constexpr std::size_t people_count = 20'000;
 inline constexpr std::size_t keys_count = 30'000;                ///< including revoked keys
 inline constexpr std::size_t directory_bytes = 5 * 1024 * 1024;  ///< encoded, as its file gives it
 inline constexpr std::size_t former_identities_bytes = 1024 * 1024;  ///< some 10,000 changed names
-/// From level 9 on: a client frame with one ApplyDirectory, uploaded in parts.
+/// A client frame with one ApplyDirectory, uploaded in parts.
 inline constexpr std::size_t upload_bytes = 6 * 1024 * 1024;
 inline constexpr std::size_t upload_part_bytes = 16 * 1024;
-/// From level 9 on: the payload of a log entry with an ApplyDirectory. The margin above
+/// The payload of a log entry with an ApplyDirectory. The margin above
 /// directory_bytes holds the expanded calendars, and the keys and shifts that commands add later.
 inline constexpr std::size_t large_entry_bytes = 8 * 1024 * 1024;
 

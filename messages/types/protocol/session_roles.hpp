@@ -13,7 +13,7 @@ constexpr bool has_single_session(Role role) {
 }
 
 /// With a role's name appended, an argument of QueryKind::readers. The reply is a number: the id of
-/// the key that holds the caller's live session in that role, or 0. Nodes up to 0.3.0 refuse it.
+/// the key that holds the caller's live session in that role, or 0.
 inline constexpr std::string_view session_key_prefix = "session_key:";
 
 }  // namespace vigie

@@ -152,7 +152,7 @@ struct Query {
   bool operator==(const Query&) const = default;
 };
 
-/// A part of a frame that holds one ApplyDirectory and is too large to send whole. From level 9 on.
+/// A part of a frame that holds one ApplyDirectory and is too large to send whole.
 /// A part without bytes starts or resumes the upload. The node handles the frame once it is whole.
 struct UploadPart {
   std::uint64_t upload = 0;  ///< chosen at random by the client, once for each frame

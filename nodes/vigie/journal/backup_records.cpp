@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "actors/core/room/state/archive.hpp"
 #include "messages/codec/stored_reports_codec.hpp"
 #include "storage/journal/bytes.hpp"
 #include "storage/journal/node_record.hpp"
@@ -15,9 +14,8 @@ using storage::ByteReader;
 using storage::put_bits;
 using storage::put_little;
 
-/// Version 2 differs only in that archive records may be blanks. It is written once something has
-/// been erased, so that earlier releases can restore every other backup.
-constexpr std::uint16_t plain_version = 1, version_with_blanks = 2;
+/// Version 1 differs only in that no archive record is a blank.
+constexpr std::uint16_t first_version = 1, current_version = 2;
 constexpr std::size_t bytes_at_once = 1024 * 1024;
 constexpr std::size_t records_at_once = 256;
 constexpr std::size_t prefix_bytes = 5;
@@ -37,16 +35,9 @@ Result<void> put(const Bytes& out, char kind, std::string_view content) {
   return out(content);
 }
 
-Result<std::uint16_t> version_for(const storage::Journal& journal) {
-  const auto chunk = journal.read_snapshot_chunk(0);
-  if (!chunk) return chunk.error();
-  const auto archive = room::archive_of_snapshot(*chunk);
-  return archive && archive->forgotten.changed ? version_with_blanks : plain_version;
-}
-
-std::string encode(const BackupHead& head, std::uint16_t version) {
+std::string encode(const BackupHead& head) {
   std::string bytes;
-  put_little(bytes, version);
+  put_little(bytes, current_version);
   storage::put_text(bytes, storage::encode(head.of));
   put_little(bytes, head.made.value);
   put_little(bytes, head.last.value);
@@ -96,9 +87,7 @@ Result<BackupHead> put_journal(const storage::Journal& journal, UtcTime now, con
   const auto chain = journal.chain(head.last);
   if (!chain) return chain.error();
   head.chain = *chain;
-  const auto version = version_for(journal);
-  if (!version) return version.error();
-  if (auto done = put(out, head_kind, encode(head, *version)); !done) return done.error();
+  if (auto done = put(out, head_kind, encode(head)); !done) return done.error();
   if (auto done = put_archive(journal, out); !done) return done.error();
   for (std::uint32_t number = 0; head.snapshot; ++number) {
     const auto chunk = journal.read_snapshot_chunk(number);
@@ -183,7 +172,7 @@ Result<void> BackupReader::take_record(char kind, std::string_view content) {
 Result<void> BackupReader::take_head(std::string_view content) {
   ByteReader reader{content};
   const auto version = reader.little<std::uint16_t>();
-  if (version != plain_version && version != version_with_blanks) {
+  if (version != first_version && version != current_version) {
     return Error{Errc::wrong_version, "made by a later release"};
   }
   const auto of = storage::decode_identity(reader.text());

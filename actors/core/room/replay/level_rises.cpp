@@ -12,8 +12,8 @@ namespace vigie::room::replay {
 
 namespace {
 
-/// On reaching level 10: gives each pending delivery a detail, which keeps its MSH-10 in the older
-/// form. The hospital may have that message already, and must recognise a retry.
+/// On reaching level 10: gives each pending delivery a detail, which keeps its MSH-10 in the form
+/// of level 9. The hospital may have that message already, and must recognise a retry.
 void keep_message_ids(Context& ctx) {
   for (const auto& [site, id] : ctx.state.owed()) {
     for (Delivery& delivery : ctx.state.edit_exam(id).deliveries) {

@@ -52,10 +52,11 @@ TEST(Levels, TheNewestLevelWaitsForEveryMember) {
 
 /// Three stopped centres, as the first release founded them.
 struct OldData : Cluster {
-  OldData() {
+  explicit OldData(const std::function<void(Directory&)>& change = [](Directory&) {}) {
     Proposal founding;
     Directory first = directory();
     first.version = 1;
+    change(first);
     founding.command = ApplyDirectory{std::move(first)};
     const std::string payload =
         codec::make_entry_payload({now().utc.value}, codec::encode_proposal(founding));
@@ -91,6 +92,23 @@ TEST(Levels, OldDataRisesWithoutAnAbsentMemberAndOnlyThenServes) {
   c.start(marseille);
   c.require([&] { return are_all_at(c, level_max); });
   EXPECT_TRUE(c.agrees());
+}
+
+TEST(Levels, OnlyAnAdministratorCanActWhileOldDataCannotRise) {
+  OldData c([](Directory& first) {  // no node's key is valid, so each SetLevel is refused
+    for (Key& key : first.keys) key.revoked = static_cast<bool>(key.node);
+  });
+  for (const SiteId site : three_sites) c.start(site);
+  c.run(5_s);
+  const SiteId site = c.follower();
+  ASSERT_EQ(c.host(site).room().level(), Level{1});
+  EXPECT_FALSE(c.host(site).is_in_service());
+  EXPECT_FALSE(Client(c, p_regulator, Role::regulator).attach(site));
+  Client administrator(c, p_admin, Role::administrator);
+  ASSERT_TRUE(administrator.attach(site));
+  EXPECT_EQ(administrator.ask(ChangeSite{SiteChange::add, new_site(nantes)}).code, Errc::ok);
+  EXPECT_EQ(administrator.ask(SetLevel{level_min}).code, Errc::ok);
+  EXPECT_TRUE(c.run_until([&] { return c.host(site).is_in_service(); }));
 }
 
 TEST(Levels, APeerFromBeforeTheLastReleaseMakesNoQuorum) {

@@ -107,7 +107,10 @@ Errc authorise(const State& state, const Proposal& proposal, const Session* sess
     const Site* site = state.directory().site(key->node);
     if (!site) return Errc::unauthorised;
     const bool is_gone = site->membership == Membership::removed;
-    if (is_gone && !is_leaders_duty(proposal.command)) return Errc::unauthorised;
+    // Its local room must still rise, to sign and deliver the exams that it holds.
+    const bool raises_local_room = state.local_room() && holds_any<SetLevel>(proposal.command);
+    if (is_gone && !is_leaders_duty(proposal.command) && !raises_local_room)
+      return Errc::unauthorised;
     const bool is_survivors = holds_any<ChangeSite>(proposal.command);
     if (is_survivors && !levels::accepts_survivor_recovery(state.scalars().level))
       return Errc::unauthorised;
