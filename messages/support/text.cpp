@@ -41,14 +41,20 @@ std::string to_base64(std::string_view bytes) {
 std::optional<std::string> from_base64(std::string_view text) {
   // libsodium 1.0.18 reads a byte beyond ASCII as "/".
   if (std::ranges::any_of(text, [](unsigned char c) { return c > '~'; })) return std::nullopt;
-  std::string bytes(text.size(), '\0');
-  std::size_t size = 0;
-  if (!text.empty() && sodium_base642bin(reinterpret_cast<unsigned char*>(bytes.data()),
-                                         bytes.size(), text.data(), text.size(), " \r\n", &size,
-                                         nullptr, sodium_base64_VARIANT_ORIGINAL) != 0) {
+  std::string digits(text);
+  std::erase_if(digits, [](char c) { return c == ' ' || c == '\r' || c == '\n'; });
+  if (digits.size() % 4 != 0) return std::nullopt;
+  // Hospitals may send stray bits or surplus padding, which libsodium refuses. Zero digits in
+  // place of the padding avoid both.
+  const std::size_t count = digits.find_last_not_of('=') + 1;
+  std::ranges::fill(std::span(digits).subspan(count), 'A');
+  std::string bytes(digits.size(), '\0');
+  if (sodium_base642bin(reinterpret_cast<unsigned char*>(bytes.data()), bytes.size(), digits.data(),
+                        digits.size(), nullptr, nullptr, nullptr,
+                        sodium_base64_VARIANT_ORIGINAL) != 0) {
     return std::nullopt;
   }
-  bytes.resize(size);
+  bytes.resize(count * 3 / 4);
   return bytes;
 }
 

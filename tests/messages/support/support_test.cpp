@@ -66,5 +66,11 @@ TEST(Base64, SkipsLineEndsAndRefusesAnythingElse) {
   }
 }
 
+TEST(Base64, IgnoresStrayBitsAndSurplusPadding) {
+  EXPECT_EQ(from_base64("QR=="), "A");
+  EXPECT_EQ(from_base64("QUJ="), "AB");
+  EXPECT_EQ(from_base64("QUJD===="), "ABC");
+}
+
 }  // namespace
 }  // namespace vigie::support
