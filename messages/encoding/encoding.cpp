@@ -89,6 +89,22 @@ std::optional<std::endian> detected_utf16(std::string_view bytes) {
   return std::nullopt;
 }
 
+const char* utf16_name(std::endian order) {
+  return order == std::endian::big ? "UTF-16BE" : "UTF-16LE";
+}
+
+/// The decoded text cannot show this, because well-formed bytes may also contain U+FFFD.
+bool is_utf16(std::string_view bytes, std::endian order) {
+  UErrorCode status = U_ZERO_ERROR;
+  const std::unique_ptr<UConverter, decltype(&ucnv_close)> converter(
+      ucnv_open(utf16_name(order), &status), &ucnv_close);
+  ucnv_setToUCallBack(converter.get(), UCNV_TO_U_CALLBACK_STOP, nullptr, nullptr, nullptr, &status);
+  std::u16string units(bytes.size(), u'\0');
+  ucnv_toUChars(converter.get(), units.data(), icu_length(bytes), bytes.data(), icu_length(bytes),
+                &status);
+  return U_SUCCESS(status);
+}
+
 }  // namespace
 
 Decoded decode(std::string_view bytes, Charset charset) {
@@ -126,7 +142,7 @@ Decoded decode_labelled(std::string_view bytes, Charset label) {
 }
 
 std::string decode_utf16(std::string_view bytes, std::endian order) {
-  const std::string text = converted(bytes, order == std::endian::big ? "UTF-16BE" : "UTF-16LE");
+  const std::string text = converted(bytes, utf16_name(order));
   return text | std::views::split(byte_order_mark) | std::views::join |
          std::ranges::to<std::string>();
 }
@@ -136,7 +152,8 @@ Detected decode_unlabelled(std::string_view bytes) {
   const auto order = detected_utf16(bytes);
   std::string text = order ? decode_utf16(bytes, *order) : decode(bytes, Charset::windows1252).text;
   Detected out{order ? "UTF-16" : "Windows-1252", std::nullopt};
-  if (!text.contains(replacement) && !text.contains('\0')) out.text = std::move(text);
+  const bool is_well_formed = order ? is_utf16(bytes, *order) : !text.contains(replacement);
+  if (is_well_formed && !text.contains('\0')) out.text = std::move(text);
   return out;
 }
 

@@ -51,10 +51,19 @@ TEST(Encoding, Utf16IsFoundWithAndWithoutAByteOrderMark) {
   }
 }
 
+TEST(Encoding, AReplacementCharacterInAFileIsTextInUtf8AndUtf16) {
+  const std::string row = "Nom;Zo\uFFFD";
+  EXPECT_EQ(decode_unlabelled(row).text, row);
+  for (const std::endian order : {std::endian::little, std::endian::big}) {
+    EXPECT_EQ(decode_unlabelled(utf16_bytes("\uFEFF" + row, order)).text, row);
+  }
+}
+
 TEST(Encoding, WhatIsNotTextIsNotRead) {
   EXPECT_FALSE(decode_unlabelled("L\x81on").text);
   EXPECT_FALSE(decode_unlabelled("Nom;Prenom\0"sv).text);
   EXPECT_FALSE(decode_unlabelled("\xFF\xFEN\0o\0m"sv).text) << "half of a character";
+  EXPECT_FALSE(decode_unlabelled("\xFF\xFEN\0\0\xD8m\0"sv).text) << "half of a surrogate pair";
   EXPECT_EQ(decode_unlabelled("").text, "");
 }
 
