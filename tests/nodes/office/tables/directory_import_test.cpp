@@ -222,7 +222,7 @@ TEST(DirectoryImport, ANamesakeAtAnotherHospitalIsNoticed) {
   const std::string file = "Nom;Rôles;Hôpital;Parti\nLéa Exemple;manip radio;hopital-exemple-";
   const Directory directory = imported(staffed(), file + "nord", into_directory);
   expect_warnings(plan_of(directory, file + "sud", into_directory), {"A2: the directory has Léa"});
-  expect_problems(plan_of(directory, file + "sud;oui", {Subject::directory, new_year_2027}),
+  expect_problems(plan_of(directory, file + "sud;oui", into_directory),
                   {"A2: the directory has Léa"});
 }
 

@@ -291,13 +291,19 @@ TEST(RosterImport, AFullRosterDropsItsOldestFinishedShifts) {
     const UtcTime from = new_year_2027 - 24_h * 365 + 1_h * hour;
     full.roster.push_back({PersonId{1}, SiteId{1}, from, from + 1_h});
   }
-  const Directory after = imported(full, sample("roster.csv"), into_roster);
-  EXPECT_EQ(after.roster.size(), limits::roster_count);
-  EXPECT_EQ(after.roster.front(), full.roster.at(7));
-  ImportOptions earlier = into_roster;
-  earlier.now = full.roster.front().from;
-  expect_problems(plan_of(full, sample("roster.csv"), earlier),
-                  {"0: 8199 shifts after the import"});
+  for (const bool is_offline : {false, true}) {
+    SCOPED_TRACE(is_offline ? "offline" : "online");
+    ImportOptions options = into_roster;
+    options.is_offline = is_offline;
+    // A running federation also makes space for the next publication.
+    const std::size_t spare = is_offline ? 0 : limits::published_shifts_count;
+    const Directory after = imported(full, sample("roster.csv"), options);
+    EXPECT_EQ(after.roster.size(), limits::roster_count - spare);
+    EXPECT_EQ(after.roster.front(), full.roster.at(7 + spare));
+    options.now = full.roster.front().from;
+    expect_problems(plan_of(full, sample("roster.csv"), options),
+                    {"0: 8199 shifts after the import"});
+  }
 }
 
 TEST(RosterImport, ASiteLeadLeavesOtherCentresOldShiftsToTheRoom) {
@@ -306,7 +312,7 @@ TEST(RosterImport, ASiteLeadLeavesOtherCentresOldShiftsToTheRoom) {
        from = from + 1_h)
     full.roster.push_back({PersonId{1}, SiteId{2}, from, from + 1_h});
   ASSERT_TRUE(sort_roster(full));
-  ImportOptions lead{Subject::roster, new_year_2027};
+  ImportOptions lead = into_roster;
   lead.role = Role::site_lead;
   lead.own_centre = SiteId{1};
   const ImportPlan plan =

@@ -14,11 +14,8 @@ namespace vigie::tables {
 using Texts = std::vector<std::string>;
 
 inline constexpr UtcTime new_year_2027{1'798'761'600'000};
-// These import into a directory file.
-inline const ImportOptions into_directory{
-    .subject = Subject::directory, .now = new_year_2027, .is_offline = true};
-inline const ImportOptions into_roster{
-    .subject = Subject::roster, .now = new_year_2027, .is_offline = true};
+inline const ImportOptions into_directory{Subject::directory, new_year_2027};
+inline const ImportOptions into_roster{Subject::roster, new_year_2027};
 
 inline std::string sample(const std::string& name) {
   std::ostringstream bytes;
