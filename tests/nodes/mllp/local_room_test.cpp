@@ -69,6 +69,15 @@ TEST_F(LocalRoomListener, AStoredReportGoesOutAsPreliminary) {
   EXPECT_NE(report.find("Occlusion M1."), std::string::npos);
 }
 
+TEST_F(LocalRoomListener, AStoredReportIsDatedByTheCorrectedClock) {
+  lookup.rule = [](const ExamQuery&) { return std::vector{exam_of("A1", ExamState::reading)}; };
+  const FedTime written{1'773'486'000'000};  // 12:00 in Paris
+  local.reports = {{PersonId{1}, written, Sign{first_exam, {}, ReportId{7}, "Occlusion M1."}}};
+  mllp_listener->clock_is({Millis{} - 10_min});
+  mllp_listener->second_passed();
+  EXPECT_EQ(field(results.accept().next().value_or(""), "MSH", 7), "20260314115000+0100");
+}
+
 TEST_F(LocalRoomListener, WithdrawingALocalJobLeavesTheSharedRoomsJobForThatExam) {
   auto job = std::make_shared<DeliveryJob>();
   job->exam = first_exam;

@@ -30,7 +30,7 @@ TEST(OrderRun, SeveralOrdersAreOneSubmit) {
   }
 }
 
-TEST(OrderRun, AMixedMessageThatCancelsAnUnknownOrderStoresNothing) {
+TEST(OrderRun, AMixedMessageThatCancelsAnUnknownOrderCreatesNoExam) {
   Bench bench;
   bench.intake.rule = [](const Command&) { return refused(Errc::unknown_key_order); };
   Socket ris = bench.connect();

@@ -68,7 +68,10 @@ TEST(Trial, RepliesToTheHospitalAsItWouldInService) {
   EXPECT_EQ(field(ris.next().value_or(""), "MSA", 1), "AA");
   const std::string notice = hospital.accept().next().value_or("");
   EXPECT_EQ(field(notice, "ORC", 1), "OC");
+  EXPECT_EQ(field(notice, "ORC", 2), "A1^RIS");
   EXPECT_EQ(field(notice, "ORC", 3).substr(0, 4), "ESS-");
+  EXPECT_TRUE(field(notice, "ORC", 16).contains("CHU Nord")) << notice;
+  EXPECT_EQ(field(notice, "OBR", 25), "X");
 }
 
 }  // namespace
