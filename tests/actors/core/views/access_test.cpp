@@ -7,6 +7,7 @@
 
 #include "actors/core/room/rules/shared_readings.hpp"
 #include "actors/core/room/visibility.hpp"
+#include "actors/core/views/exam_list.hpp"
 #include "actors/core/views/queries.hpp"
 #include "actors/core/views/stored_exams.hpp"
 #include "messages/types/exam_number.hpp"
@@ -332,6 +333,27 @@ TEST(Tracking, ShowsNoTextOfAClinicianOrAHospital) {
     EXPECT_EQ(tracked["deliveries"][0]["detail"], "AE");
     EXPECT_EQ(tracked.contains("sealed"), need_to_know);
   }
+}
+
+TEST(Tracking, HidesAQuestionThatStaysOpenUntilItIsAnswered) {
+  Night night;
+  const auto is_open_for = [&](PersonId asker) {
+    const View view{night.room.state(), night.room.directory(), night.at};
+    const Person& who = *view.directory.person(asker);
+    const Viewer viewer = vigie::viewer_of(view.directory, who, who.roles, room::test::begin);
+    const Json list = exam_list_json(view, *select_exams(view, "", viewer), viewer);
+    return list.at("exams").at(0).value("question_open", false);
+  };
+  const ExamId exam = night.submit("1");
+  night.regulator().claim(exam);
+  EXPECT_FALSE(is_open_for(p_requester));
+  night.regulator().say(AskInfo{exam, "Créatinine ?"});
+  EXPECT_TRUE(is_open_for(p_requester));
+  night.accepted(exam);
+  EXPECT_TRUE(is_open_for(p_requester));
+  EXPECT_FALSE(is_open_for(p_support)) << "notes are withheld";
+  night.requester().say(ProvideInfo{{exam, {}}, "80"});
+  EXPECT_FALSE(is_open_for(p_requester));
 }
 
 TEST(Tracking, KeepsEveryKeyAndItsType) {
