@@ -1,16 +1,26 @@
 # vigie_pages(TARGET FOLDER FILE...): compiles the TypeScript pages in FOLDER into the build's `pages` folder,
 # and embeds the result and the other files in TARGET. nodes/board/pages.cpp finds them through the generated
 # "pages.inc".
-find_program(ESBUILD esbuild REQUIRED)
+set(VIGIE_PAGES "" CACHE PATH "Pages that nodes/board/pages/compile has built, for a build without npm")
 
 function(vigie_pages target folder)
   set(folder "${CMAKE_SOURCE_DIR}/${folder}")
-  file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${folder}/*.html" "${folder}/*.css" "${folder}/*.ts" "${folder}/*.tsx"
-       "${folder}/*.svg")
   set(pages index.html app.js app.css worker.js vigie.svg inter.ttf)
+  set(outputs ${pages} licenses.md)  # ops/package adds it to the copyright file
+  if(VIGIE_PAGES)
+    list(TRANSFORM outputs PREPEND "${VIGIE_PAGES}/" OUTPUT_VARIABLE sources)
+    set(command "${CMAKE_COMMAND}" -E copy ${sources})
+  else()
+    file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${folder}/*.html" "${folder}/*.css" "${folder}/*.ts" "${folder}/*.tsx"
+         "${folder}/*.svg")
+    list(APPEND sources "${folder}/compile" "${folder}/tsconfig.json" "${CMAKE_SOURCE_DIR}/package-lock.json")
+    set(command "${folder}/compile")
+  endif()
   list(TRANSFORM pages PREPEND "${CMAKE_BINARY_DIR}/pages/")
-  add_custom_command(OUTPUT ${pages} DEPENDS ${sources} "${folder}/compile" VERBATIM COMMENT "Compiling the pages"
-                     COMMAND "${folder}/compile" "${CMAKE_BINARY_DIR}/pages")
+  list(TRANSFORM outputs PREPEND "${CMAKE_BINARY_DIR}/pages/")
+  file(MAKE_DIRECTORY "${CMAKE_BINARY_DIR}/pages")
+  add_custom_command(OUTPUT ${outputs} DEPENDS ${sources} VERBATIM COMMENT "Compiling the pages"
+                     COMMAND ${command} "${CMAKE_BINARY_DIR}/pages")
   set(out "${CMAKE_BINARY_DIR}/generated/pages")
   set(assembler "")
   set(list "")

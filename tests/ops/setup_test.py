@@ -2,6 +2,7 @@
 """What a first run prints: ops/setup with a mock of apt, and ops/check.d/built on a small project."""
 import os
 import re
+import shutil
 import subprocess
 import tempfile
 import unittest
@@ -67,15 +68,32 @@ class FirstRun(unittest.TestCase):
 
     def test_each_missing_or_old_tool_is_named_before_apt_runs(self):
         tools = {"g++": "echo 12", "cmake": "echo cmake version 4.3.9", "node": "exit 127"}
-        code, output = self.install("debian", 12, group="--test", tools=tools)
+        code, output = self.install("debian", 12, tools=tools)
         self.assertEqual(code, 69)
         self.assertRegex(output, r"GCC 16 .* 12\.\n.*CMake 4\.4 .* 4\.3\.9\.\n.*Node\.js 26 .* none\.")
         self.assertFalse((self.folder / "calls").exists())
 
-    def test_later_tools_are_accepted_and_the_demonstration_needs_no_node(self):
-        tools = {"g++": "echo 17", "cmake": "echo cmake version 4.10.0", "node": "exit 127"}
+    def test_later_tools_are_accepted(self):
+        tools = {"g++": "echo 17", "cmake": "echo cmake version 4.10.0", "node": "echo v27.1.0",
+                 "npm": "echo 12.0.0"}
         code, output = self.install("debian", 12, tools=tools)
         self.assertEqual(code, 0, output)
+
+    def test_npm_runs_only_after_the_lock_file_has_changed_or_a_failure(self):
+        script = self.folder / "nodes/board/pages/install"
+        script.parent.mkdir(parents=True)
+        shutil.copy(OPS.parent / "nodes/board/pages/install", script)
+        (self.folder / "package.json").touch()
+        (self.folder / "npm").touch(0o755)
+        steps = ("1", "", 0, 1), ("1", "", 0, 1), ("2", "false", 69, 2), ("2", "", 0, 3)
+        for lock, npm, code, calls in steps:
+            (self.folder / "package-lock.json").write_text(lock)
+            (self.folder / "npm").write_text(f'#!/bin/sh\necho "$*" >>calls; mkdir -p node_modules\n{npm}\n')
+            self.assertEqual(self.output(script)[0], code)
+            self.assertEqual((self.folder / "calls").read_text().count(" --ignore-scripts "), calls)
+
+    def test_the_lock_file_names_no_registry(self):
+        self.assertNotIn('"resolved"', (OPS.parent / "package-lock.json").read_text())
 
     def test_a_build_shows_only_progress_and_its_failure(self):
         (self.folder / "CMakeLists.txt").write_text(PROJECT)

@@ -774,18 +774,6 @@ class Routes(BusyRoom):
         for exam in exams:
             self.do(hospital, "cancel", exam=exam, reason="fin du test")
 
-    @pytest.mark.short
-    def test_the_pages_repeat_no_label_and_use_no_unknown_text(self):
-        labels = self.ok(self.at(READER), "GET labels")
-        shared = {f"{group}_{name}" for group, names in labels.items() for name in names}
-        source = "".join(page.read_text("utf-8") for page in (ROOT / "nodes/board/pages").rglob("*.ts*"))
-        own = set(re.findall(r"(?m)^  '?([\w ]+)'?:\s*\[\s*'", source))
-        own |= set(re.findall(r"(\w+): \['", "".join(re.findall(r"addTexts\(\{.*", source))))
-        self.assertEqual(own & shared, set())
-        self.assertEqual(set(re.findall(r"\btr(?:Count)?\(\s*'(\w+)'[,)]", source)) - own - shared, set())
-        for group in re.findall(r"\btr\(\s*'(\w+_)' \+", source):
-            self.assertTrue(any(key.startswith(group) for key in own | shared), group)
-
     def test_the_next_reader_sees_what_the_previous_one_said(self):
         exam, first, second = self.request(self.at(HOSPITAL)), self.at(READER), self.at(OTHER_READER)
         self.protocol(exam)
@@ -835,7 +823,7 @@ class Routes(BusyRoom):
         exam = row["exam"]
         for request in (f"GET exams/{exam}", f"GET why/{exam}", f"POST exams/{exam}/read-back"):
             self.refused(403, "reason_required", self.at(READER), request, {"text": "x"})
-            self.ok(self.at(READER), request + "?reason=avis", {"text": "x"})
+            self.ok(self.at(READER), request, {"text": "x"}, {"X-Vigie-Reason": "avis"})
 
 
 class FullRoom(BusyRoom):

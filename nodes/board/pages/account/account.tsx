@@ -6,6 +6,7 @@ import type {AccountChange, KeyExpiry, RecoveryCodes, TotpSecret} from '../commo
 import {tr} from '../common/labels';
 import {call} from '../common/link';
 import {usePolling} from '../common/queries';
+import type {Path, Reply} from '../common/routes';
 import {dayAndTime} from '../common/time';
 import type {Me} from '../common/types';
 import {Button, Dialog} from '../design/controls';
@@ -25,10 +26,13 @@ function PasswordChange({onDone}: {onDone: (reply: AccountChange) => void}) {
 }
 
 /** Asks for the current password, and sends it to `path`. */
-function PasswordCheck<T>({path, onReply}: {path: string; onReply: (reply: T) => void}) {
+function PasswordCheck<P extends string>(props: {
+  path: Path<'POST', P>;
+  onReply: (reply: Reply<'POST', P>) => void;
+}) {
   const [field, password] = usePassword(tr('password_current'), {isFirst: true});
   return (
-    <Form label={tr('totp_continue')} onSubmit={() => call<T>(path, {password}).then(onReply)}>
+    <Form label={tr('totp_continue')} onSubmit={() => call<P>(props.path, {password}).then(props.onReply)}>
       {field}
     </Form>
   );
@@ -47,12 +51,13 @@ function RecoveryChange({onDone}: {onDone: (reply: AccountChange) => void}) {
 }
 
 /** By the key of its title: a task's form, and the key of the text that follows it. */
-const taskForms: Record<string, [typeof PasswordChange, string]> = {
+const taskForms = {
   password_change: [PasswordChange, 'password_changed'],
   totp_set_up: [TotpChange, 'totp_ready'],
   totp_replace: [TotpChange, 'totp_ready'],
   recovery_renew: [RecoveryChange, 'recovery_renewed'],
-};
+} as const;
+type Task = keyof typeof taskForms;
 
 interface AccountDialogProps {
   me: Me;
@@ -61,9 +66,9 @@ interface AccountDialogProps {
 }
 
 export function AccountDialog({me, onChanged, onClose}: AccountDialogProps) {
-  const [task, setTask] = useState(''); // the key of its title
+  const [task, setTask] = useState<Task | ''>('');
   const [outcome, setOutcome] = useState('');
-  const begin = (next: string) => {
+  const begin = (next: Task) => {
     setOutcome('');
     setTask(next);
   };
@@ -84,7 +89,7 @@ export function AccountDialog({me, onChanged, onClose}: AccountDialogProps) {
       </Dialog>
     );
   }
-  const tasks = ['password_change', me.second_factor.totp ? 'totp_replace' : 'totp_set_up'];
+  const tasks: Task[] = ['password_change', me.second_factor.totp ? 'totp_replace' : 'totp_set_up'];
   if (me.second_factor.totp || me.second_factor.oidc) tasks.push('recovery_renew');
   return (
     <Dialog title={`${tr('account')} · ${me.name}`} onClose={onClose}>
@@ -121,14 +126,14 @@ function factorAdvice({second_factor: {totp, oidc}, recovery}: Me) {
 export function AccountBanners({me, onOpen}: {me: Me; onOpen: () => void}) {
   const [expiry, setExpiry] = useState<KeyExpiry | null>(null);
   const ask = () => {
-    call<KeyExpiry>('key-expiry').then(setExpiry, () => {});
+    call('key-expiry').then(setExpiry, () => {});
   };
   useEffect(ask, [me]);
   usePolling(ask, 60_000);
   return (
     <>
       {expiry?.warning && <Advice text={tr('expiry_at', expiry.warning, dayAndTime(expiry.until))} />}
-      {expiry?.expiries?.map(({id, what = '', until}) => (
+      {expiry?.expiries.map(({id, what = '', until}) => (
         <Advice key={id} text={tr('expiry_at', what, dayAndTime(until))} />
       ))}
       <Advice text={factorAdvice(me)} onOpen={onOpen} />

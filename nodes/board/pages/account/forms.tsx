@@ -6,15 +6,15 @@ import {useState, type ReactNode} from 'react';
 
 import {tr} from '../common/labels';
 import {call, Refused} from '../common/link';
-import type {Json} from '../common/types';
+import type {Path} from '../common/routes';
 import {Button, Field, submitting, Trouble, useAction} from '../design/controls';
 
 /**
  * A request that is part of a login. It names no person, because the page may still act for the
  * previous one.
  */
-export function loginCall<T = Json>(path: string, body: object) {
-  return call<T>(path, body, 'POST', '');
+export function loginCall<P extends string>(path: Path<'POST', P>, body: object) {
+  return call<P>(path, body, 'POST', '');
 }
 
 interface FormProps {
@@ -46,7 +46,8 @@ export function usePassword(
 ): [ReactNode, string] {
   const [value, onChange] = useState('');
   const props = {label, value, onChange, type: 'password', isWanted: true, autoComplete: 'current-password'};
-  return [<Field {...props} {...options} />, value];
+  const field = <Field {...props} {...options} />;
+  return [field, value];
 }
 
 /**

@@ -2,7 +2,7 @@
 
 import {addTexts} from '../common/labels';
 
-addTexts({
+const texts = addTexts({
   locked_silent: [
     'Cet écran ne sonnera qu’une fois déverrouillé.',
     'This screen cannot ring until unlocked.',
@@ -143,3 +143,6 @@ addTexts({
     'The gateway role has no screen. A program uses the API with a token, which an administrator creates with “vigie token create”.',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}

@@ -7,7 +7,7 @@ import {useEffect, useState, type ReactNode} from 'react';
 import {useAlarmTitles} from '../common/alarms';
 import {useKeys} from '../common/keys';
 import {keyFingerprint} from '../common/key_fingerprint';
-import {switchLanguage, tr} from '../common/labels';
+import {switchLanguage, tr, type LabelKey} from '../common/labels';
 import {call} from '../common/link';
 import type {Json} from '../common/types';
 import {Button, Field, Trouble, useAction} from '../design/controls';
@@ -50,13 +50,13 @@ function PasswordForm({nameField, name, onIn, onStep}: NamedFormProps & {onIn: (
   );
 }
 
-function NewAccountForm({nameField, name, path, onStep}: NamedFormProps & {path: string}) {
+function NewAccountForm({nameField, name, path, onStep}: NamedFormProps & {path: 'enrol' | 'reset'}) {
   const [fields, typed] = useNewPassword(tr(path === 'reset' ? 'password_new' : 'password'));
   const send = async () =>
     onStep({page: 'login', unconfirmed: await loginCall(path, {name, password: typed()})});
   return (
     <Form label={tr(path)} onSubmit={send}>
-      <p>{tr(path + '_how')}</p>
+      <p>{tr(`${path}_how`)}</p>
       {nameField}
       {fields}
     </Form>
@@ -100,7 +100,14 @@ export function LogIn({onIn, pending, problem}: {onIn: () => void; pending?: Pen
     if (page === 'login')
       return <PasswordForm nameField={nameField} name={name} onIn={onIn} onStep={setStep} />;
     if (!step.pending)
-      return <NewAccountForm nameField={nameField} name={name} path={page} onStep={setStep} />;
+      return (
+        <NewAccountForm
+          nameField={nameField}
+          name={name}
+          path={page === 'reset' ? page : 'enrol'}
+          onStep={setStep}
+        />
+      );
     return (
       <SecondFactor
         pending={step.pending}
@@ -115,7 +122,7 @@ export function LogIn({onIn, pending, problem}: {onIn: () => void; pending?: Pen
     if (step.pending) await loginCall('logout', {}).catch(() => {});
     setStep({page: next});
   };
-  const linkTo = (next: Step['page'], key: string) => (
+  const linkTo = (next: Step['page'], key: LabelKey) => (
     <Button key={key} kind="quiet" label={tr(key)} onClick={() => leaveFor(next)} />
   );
   const otherLanguage = () => {

@@ -9,13 +9,14 @@ import {currentBoard, Refused, replaceLogin, send} from '../common/boards';
 import {addTexts, tr} from '../common/labels';
 import {loginEndsAt} from '../common/login_clock';
 import {useTicks} from '../common/queries';
+import type {Path, Reply} from '../common/routes';
 import type {Json} from '../common/types';
 import {Button, Dialog, Trouble} from '../design/controls';
 import {Form, loginCall, usePassword} from './forms';
 import {visitProvider} from './provider_window';
 import {SecondFactor, type Pending} from './second_factor';
 
-addTexts({
+const texts = addTexts({
   renewal_alarm: ['Votre session se termine bientôt', 'Your login ends soon'],
   renewal_due: [
     'Votre session se termine dans {0} min : cet écran ne recevra plus les alertes.',
@@ -28,6 +29,9 @@ addTexts({
     'Allow pop-up windows for this site, then try again.',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 const offerMinutes = 30;
 
@@ -39,8 +43,8 @@ function RenewalDialog({onClose}: {onClose: () => void}) {
   const endVisit = useRef(() => {});
   useEffect(holdBoard, []);
   useEffect(() => () => endVisit.current(), []);
-  const ask = <T = Json,>(path: string, body: object) =>
-    send(currentBoard(), path, {body, secret: secret.current}) as Promise<T>;
+  const ask = <P extends string>(path: Path<'POST', P>, body: object) =>
+    send(currentBoard(), path, {body, secret: secret.current}) as Promise<Reply<'POST', P>>;
   const showProblem = (error: Refused) => setProblem(error.message || tr('unreachable'));
   const finish = () =>
     ask('renew/finish', {}).then(({ticket}) => {

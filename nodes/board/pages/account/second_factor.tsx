@@ -4,12 +4,19 @@ import {useState} from 'react';
 
 import type {RecoveryCodes, TotpSecret} from '../common/api_types';
 import {tr} from '../common/labels';
+import type {Path} from '../common/routes';
 import type {Json} from '../common/types';
 import {Button, Field, Trouble, useAction} from '../design/controls';
 import {Form, loginCall} from './forms';
 
 /** @param props kind: the key of the field's label */
-function CodeForm({kind, onCode}: {kind: string; onCode: (code: string) => Promise<unknown>}) {
+function CodeForm({
+  kind,
+  onCode,
+}: {
+  kind: 'recovery_code' | 'totp_code';
+  onCode: (code: string) => Promise<unknown>;
+}) {
   const [code, setCode] = useState('');
   // Apps show the digits in groups.
   const send = () =>
@@ -21,7 +28,7 @@ function CodeForm({kind, onCode}: {kind: string; onCode: (code: string) => Promi
     <Form label={tr('totp_check')} onSubmit={send}>
       <Field
         label={tr(kind)}
-        hint={tr(kind + '_how')}
+        hint={tr(`${kind}_how`)}
         value={code}
         onChange={setCode}
         isFirst
@@ -130,9 +137,9 @@ export function SecondFactor(props: SecondFactorProps) {
   const [offer, setOffer] = useState<TotpSecret | null>(null);
   const [isLost, setIsLost] = useState(false);
   const [state, run] = useAction();
-  const step = <T,>(path: string, body: object) => {
+  const step = <P extends string>(path: Path<'POST', P>, body: object) => {
     onTry();
-    return ask<T>(path, body).catch((error) => {
+    return ask<P>(path, body).catch((error) => {
       if (error.code === 'log_in') onExpired();
       throw error;
     });
@@ -161,7 +168,7 @@ export function SecondFactor(props: SecondFactorProps) {
           <Button
             label={tr('totp_set_up')}
             kind={hasProvider ? 'plain' : 'main'}
-            onClick={() => run(() => step<TotpSecret>('totp', {}).then(setOffer))}
+            onClick={() => run(() => step('totp', {}).then(setOffer))}
           />
         )}
       </div>

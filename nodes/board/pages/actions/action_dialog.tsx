@@ -8,6 +8,7 @@ import {addTexts, hasText, tr} from '../common/labels';
 import {command, type Link, type Refused} from '../common/link';
 import {patientName} from '../common/patient';
 import {useDirectory, useExam, usePolling} from '../common/queries';
+import type {CommandName} from '../common/routes';
 import type {Directory, Exam, Json, Row} from '../common/types';
 import {Button, Check, Trouble, useAction} from '../design/controls';
 import {ExamLine, PhonedResults, ReportTexts} from '../exam/brief';
@@ -23,6 +24,7 @@ import {
   actionLabel,
   actionOf,
   commandFields,
+  commandOf,
   draftOf,
   fieldLabel,
   leftOpen,
@@ -33,7 +35,7 @@ import {FormDialog, type FormField, type Option} from './form_dialog';
 import {NoInjection} from './no_injection';
 import {arrangeProtocols, isDoubtful, Mismatch, RiskList, risksOf} from './protocols';
 
-addTexts({
+const texts = addTexts({
   form_new_result: [
     'LE RÉSULTAT A CHANGÉ pendant l’appel. J’ai aussi dit ce nouveau texte.',
     'THE RESULT HAS CHANGED during the call. I have also given this new text.',
@@ -48,6 +50,9 @@ addTexts({
   ],
   form_any_reader: ['le mieux placé', 'best available reader'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 /** A list row, or an exam with its details. */
 export type Target = Row & Partial<Exam>;
@@ -59,7 +64,7 @@ export interface ActionHost {
   /** Opens a dialog, or with null closes it. The dialog stays when an event removes its button. */
   open: (render: (() => ReactNode) | null) => void;
   /** In place of command(). */
-  send?: (command: string, fields: Record<string, unknown>) => Promise<unknown>;
+  send?: (command: CommandName, fields: Record<string, unknown>) => Promise<unknown>;
   onDone: (name: ActionName, values: Values) => void;
 }
 
@@ -75,8 +80,8 @@ interface ActionProps {
 async function perform({host, exam, action}: ActionProps, values: Values): Promise<ActionName> {
   const fields = commandFields(action, exam.exam, values);
   try {
-    const answer = await (host.send?.(action.command, fields) ??
-      command(action.command, host.link.role, fields));
+    const answer = await (host.send?.(commandOf(action), fields) ??
+      command(commandOf(action), host.link.role, fields));
     const rest = leftOpen(answer as Json | undefined);
     if (rest) throw new Error(rest);
     return action.name === 'ask_cancel' ? 'cancel' : action.name;
@@ -114,7 +119,7 @@ function summaryOf({key}: ActionField, {host, exam, action}: ActionProps) {
   if (action.name !== 'tell_result' || key !== 'text' || host.screen === 'reader') return undefined;
   if (exam.critical_result?.settled === false) return exam.critical_result.finding;
   const subject = resultCallOf(exam)?.say?.[0]?.kind;
-  return subject && tr('instruction_' + subject);
+  return subject && tr(`instruction_${subject}`);
 }
 
 function inputOf(field: ActionField, props: ActionProps, directory: Directory | null): Partial<FormField> {

@@ -2,6 +2,7 @@
 
 import type {Action, ActionName} from '../common/api_types';
 import {hasText, tr} from '../common/labels';
+import type {CommandName} from '../common/routes';
 import type {Row} from '../common/types';
 
 /** By the fields' keys. */
@@ -56,17 +57,21 @@ export function taskClosing(shown: Row, task: string, reason: string) {
 
 /** What an accepted acknowledgement has left open, in words; empty: nothing. */
 export function leftOpen({why}: {why?: string} = {}) {
-  return why === 'newer_result' || why === 'newer_item' ? tr('form_' + why) : '';
+  return why === 'newer_result' || why === 'newer_item' ? tr(`form_${why}`) : '';
 }
 
-export function actionLabel(screen: ScreenName, name: ActionName) {
+/** The API types it as a string. */
+export const commandOf = (action: Action) => action.command as CommandName;
+
+/** Not for the actions that have a dialog of their own, such as `sign`: the catalogue lacks those. */
+export function actionLabel(screen: ScreenName, name: string) {
   const own = `action_${screen}_${name}`;
-  return tr(hasText(own) ? own : 'action_' + name);
+  return tr(hasText(own) ? own : `action_${name}`);
 }
 
 export function fieldLabel(screen: ScreenName, name: ActionName, key: string) {
   const own = `field_${screen}_${name}_${key}`;
-  return tr(hasText(own) ? own : 'field_' + key);
+  return tr(hasText(own) ? own : `field_${key}`);
 }
 
 /** Drafts outlive a release, so these names stay as they are. */

@@ -12,7 +12,10 @@ import {DraftStatus} from '../drafts/draft_status';
 import {useDraft, type DraftHandle} from '../drafts/drafts';
 import {draftValues, type Values} from './actions';
 
-addTexts({form_optional: ['facultatif', 'optional']});
+const texts = addTexts({form_optional: ['facultatif', 'optional']});
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 export const reasonBytes = 128;
 

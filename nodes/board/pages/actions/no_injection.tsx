@@ -3,7 +3,10 @@
 import {addTexts, tr} from '../common/labels';
 import {Check} from '../design/controls';
 
-addTexts({protocol_no_injection: ['Ne pas injecter', 'Do not inject']});
+const texts = addTexts({protocol_no_injection: ['Ne pas injecter', 'Do not inject']});
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 /** The room recognises this sentence and the technologist reads it, so it is never translated. */
 const noInjection = 'Ne pas injecter.';

@@ -6,7 +6,7 @@ import {addTexts, hasText, language, modalityText, tr} from '../common/labels';
 import type {ProtocolAdvice} from '../common/types';
 import {Icon} from '../design/icons';
 
-addTexts({
+const texts = addTexts({
   risks_contrast: ['{0} : injection prévue ou possible', '{0}: contrast is or may be given'],
   risks_other: ['{0} : à vérifier', '{0}: check first'],
   protocol_mismatch: [
@@ -15,6 +15,9 @@ addTexts({
   ],
   risks_seen: ['J’en ai tenu compte', 'I have taken this into account'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 interface Advised {
   protocols?: ProtocolAdvice;
@@ -37,7 +40,7 @@ export function isDoubtful(protocol: Protocol, request: Advised) {
 /** "TDM membre": what a protocol must fit. An exam is shown by its `name`. */
 function kindText({modality, region}: {modality?: string; region?: string}) {
   const isKnown = region !== 'unknown' && hasText('region_' + region);
-  return [modalityText(modality), isKnown && tr('region_' + region)].filter(Boolean).join(' ');
+  return [modalityText(modality), isKnown && tr(`region_${region}`)].filter(Boolean).join(' ');
 }
 
 export function Mismatch({protocol, request}: {protocol: Protocol; request: Parameters<typeof kindText>[0]}) {
@@ -62,7 +65,7 @@ export function RiskSummary({risks: {title, items}}: {risks: Risks}) {
     <p className="risk-summary" data-region="risks">
       <Icon name="alert" /> <b>{title}</b>
       {' · '}
-      {[...new Set(items.map((one) => tr('context_' + one.code)))].join(', ')}
+      {[...new Set(items.map((one) => tr(`context_${one.code}`)))].join(', ')}
     </p>
   );
 }
@@ -74,7 +77,7 @@ export function RiskList({risks: {title, items}}: {risks: Risks}) {
       <b>{title}</b>
       {items.map((one, i) => (
         <p key={i}>
-          {tr('order_line', tr('context_' + one.code), '')}
+          {tr('order_line', tr(`context_${one.code}`), '')}
           <b className="warn">{(language() === 'en' && one.text_english) || one.text}</b>
         </p>
       ))}

@@ -3,7 +3,6 @@
 import {useEffect, type ComponentType} from 'react';
 
 import {href, navigate} from '../common/address';
-import type {Directory} from '../common/api_types';
 import {tr} from '../common/labels';
 import {useReply} from '../common/queries';
 import type {SectionProps} from '../common/screen';
@@ -31,7 +30,7 @@ const tabs: Record<TabName, ComponentType<TabProps>> = {
 export function Administration(props: SectionProps) {
   const {me, link, address} = props;
   const tab = currentTab(address.item, me.roles);
-  const [directory] = useReply<Directory>(link, 'directory', (event) => event.kind === 'DirectoryApplied');
+  const [directory] = useReply(link, 'directory', (event) => event.kind === 'DirectoryApplied');
   useEffect(() => {
     if (address.item !== tab) navigate(href('admin', tab, address.query), true);
   }, [address, tab]);
@@ -44,7 +43,7 @@ export function Administration(props: SectionProps) {
         tabs={tabNames
           .filter((name) => mayOpen(name, me.roles))
           .map((name) => ({
-            label: tr('admin_tab_' + name),
+            label: tr(`admin_tab_${name}`),
             isCurrent: name === tab,
             href: href('admin', name),
           }))}
@@ -52,7 +51,7 @@ export function Administration(props: SectionProps) {
       {mayOpen(tab, me.roles) ? (
         <Tab {...props} directory={directory} />
       ) : (
-        <EmptyPanel icon="key" title={tr('admin_only_' + tab)} hint={tr('admin_how_' + tab)} />
+        <EmptyPanel icon="key" title={tr(`admin_only_${tab}`)} hint={tr(`admin_how_${tab}`)} />
       )}
     </div>
   );

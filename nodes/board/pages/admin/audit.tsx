@@ -4,7 +4,7 @@ import {useEffect, useMemo, useRef, useState} from 'react';
 
 import {href, navigate, type Query} from '../common/address';
 import type {AuditPage, AuditRecord, Directory} from '../common/api_types';
-import {addTexts, hasText, placeName, placeOptions, tr} from '../common/labels';
+import {addTexts, hasText, placeName, placeOptions, tr, type LabelKey} from '../common/labels';
 import {call, type Refused} from '../common/link';
 import {dateText} from '../common/time';
 import {Button, Check, Field, submitting} from '../design/controls';
@@ -14,7 +14,7 @@ import {joined} from '../worklist/text';
 import {Pending, personOptions, type TabProps} from './parts';
 import {auditCriteria, auditFilters, auditKinds} from './rules';
 
-addTexts({
+const texts = addTexts({
   admin_order_number: ['N° de demande de l’hôpital', 'Hospital’s order number'],
   admin_anybody: ['Toutes', 'Anybody'],
   admin_with_reason: ['Ouverts avec un motif', 'Opened with a reason'],
@@ -24,11 +24,9 @@ addTexts({
   admin_search: ['Interroger', 'Query'],
   admin_records: ['Enregistrements', 'Records'],
   admin_audit_scope: [
-    'Tous les centres, {0}. Votre consultation est elle-même enregistrée.',
-    'All centres, {0}. Your query is itself recorded.',
+    'Tous les centres, du plus récent au plus ancien. Votre consultation est elle-même enregistrée.',
+    'All centres, newest first. Your query is itself recorded.',
   ],
-  admin_newest_first: ['du plus récent au plus ancien', 'newest first'],
-  admin_oldest_first: ['du plus ancien au plus récent', 'oldest first'],
   admin_searching: ['La recherche continue…', 'Still searching…'],
   admin_time: ['Heure', 'Time'],
   admin_action: ['Action', 'Action'],
@@ -46,10 +44,6 @@ addTexts({
   admin_missing_removed: [
     '{0} a quitté la fédération : son journal se lit en ligne de commande.',
     '{0} has left the federation: read its trail on the command line.',
-  ],
-  admin_missing_no_trail: [
-    '{0} est d’une version sans journal d’audit.',
-    '{0} runs a release without an audit trail.',
   ],
   admin_missing_refused: ['{0} ne reconnaît pas votre rôle.', '{0} does not accept your role.'],
   admin_missing_unreadable: ['{0} ne peut pas lire son journal.', '{0} cannot read its trail.'],
@@ -159,19 +153,21 @@ addTexts({
     'refused by the identity provider',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 interface Found extends AuditPage {
   isBusy: boolean;
   failure: string;
 }
-const nothingYet: Found = {records: [], next: '', missing: [], newest_first: true, isBusy: true, failure: ''};
+const nothingYet: Found = {records: [], next: '', missing: [], isBusy: true, failure: ''};
 const recordsPerLoad = 100;
 
-function withPage(before: Found, {records, next, missing, newest_first}: AuditPage): Found {
+function withPage(before: Found, {records, next, missing}: AuditPage): Found {
   const earlier = before.missing.filter((old) => !missing.some((one) => one.centre === old.centre));
-  const all = [...before.records, ...records];
-  if (newest_first) all.sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
-  return {...before, records: all, next, newest_first, missing: [...earlier, ...missing]};
+  const all = [...before.records, ...records].sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
+  return {...before, records: all, next, missing: [...earlier, ...missing]};
 }
 
 /**
@@ -188,7 +184,7 @@ function useAudit(filters: Query): [Found, (page: string) => void] {
     try {
       do {
         setFound(shown);
-        shown = withPage(shown, await call<AuditPage>('audit', auditCriteria(filters, shown.next)));
+        shown = withPage(shown, await call('audit', auditCriteria(filters, shown.next)));
       } while (number === latest.current && shown.next && shown.records.length < wanted);
     } catch (error) {
       shown = {...shown, failure: (error as Refused).message || tr('unreachable')};
@@ -218,10 +214,13 @@ function AuditForm({filters, directory, ownHospital, onSearch}: AuditFormProps) 
     value: typed[name],
     onChange: (value: string) => setTyped({...typed, [name]: value}),
   });
-  const choice = (name: string, label: string, options: [string, string][], any = 'admin_every') => (
-    <Field label={tr(label)} options={[['', tr(any)], ...options]} {...field(name)} />
-  );
-  const kinds = auditKinds.map((kind): [string, string] => [kind, tr('admin_audit_' + kind)]);
+  const choice = (
+    name: string,
+    label: LabelKey,
+    options: [string, string][],
+    any: LabelKey = 'admin_every',
+  ) => <Field label={tr(label)} options={[['', tr(any)], ...options]} {...field(name)} />;
+  const kinds = auditKinds.map((kind): [string, string] => [kind, tr(`admin_audit_${kind}`)]);
   return (
     <form className="admin-filters admin-criteria" onSubmit={submitting(() => onSearch(typed))}>
       <Field label={tr('admin_exam_number')} {...field('exam')} />
@@ -242,12 +241,12 @@ function AuditForm({filters, directory, ownHospital, onSearch}: AuditFormProps) 
 }
 
 function whatText({what, what_text}: AuditRecord) {
-  if (hasText('admin_what_' + what)) return tr('admin_what_' + what);
+  if (hasText('admin_what_' + what)) return tr(`admin_what_${what}`);
   return what_text || what.replace(/_/g, ' ');
 }
 
 function outcomeText({outcome, outcome_text}: AuditRecord) {
-  return hasText('admin_outcome_' + outcome) ? tr('admin_outcome_' + outcome) : outcome_text || outcome;
+  return hasText('admin_outcome_' + outcome) ? tr(`admin_outcome_${outcome}`) : outcome_text || outcome;
 }
 
 function auditColumns(): Column<AuditRecord>[] {
@@ -267,7 +266,7 @@ function auditColumns(): Column<AuditRecord>[] {
       : tr(row.kind === 'login' ? 'unknown' : 'admin_system'));
   return [
     {title: tr('admin_time'), cell: (row) => time(row.time)},
-    {title: tr('person'), cell: (row) => twoLines(person(row), row.role && tr('role_' + row.role))},
+    {title: tr('person'), cell: (row) => twoLines(person(row), row.role && tr(`role_${row.role}`))},
     {
       title: tr('admin_action'),
       cell: (row) => (
@@ -277,7 +276,7 @@ function auditColumns(): Column<AuditRecord>[] {
             <span className={row.outcome === 'queued' ? 'soft' : 'warn'}> — {outcomeText(row)}</span>
           )}
           <small>
-            {joined(tr('admin_audit_' + row.kind), row.reason && tr('admin_stated_reason', row.reason))}
+            {joined(tr(`admin_audit_${row.kind}`), row.reason && tr('admin_stated_reason', row.reason))}
           </small>
         </>
       ),
@@ -326,15 +325,14 @@ export function AuditTab({me, link, address, directory}: TabProps) {
         {missing.length > 0 && (
           <p className="callout alert">
             <b>{tr('admin_incomplete')}</b>{' '}
-            {missing.map(({centre, why}) => tr('admin_missing_' + why, placeName(centre))).join(' ')}
+            {missing.map(({centre, why}) => tr(`admin_missing_${why}`, placeName(centre))).join(' ')}
           </p>
         )}
       </div>
       <Panel title={tr('admin_records')} count={records.length} isFlush region="audit">
         <p className="admin-note">
           {me.establishment && tr('admin_audit_confined', placeName(me.establishment))}{' '}
-          {tr('admin_audit_scope', tr(found.newest_first ? 'admin_newest_first' : 'admin_oldest_first'))}{' '}
-          {isBusy && next && <b>{tr('admin_searching')}</b>}
+          {tr('admin_audit_scope')} {isBusy && next && <b>{tr('admin_searching')}</b>}
         </p>
         {records.length > 0 && (
           <Table

@@ -21,7 +21,7 @@ interface TextColumn<T> extends Omit<Column<T>, 'cell'> {
 
 const asCode = (text: string) => <code>{text}</code>;
 const asNumber = (text: string) => <span className="number">{text}</span>;
-const roleText = (role: string) => tr('role_' + role);
+const roleText = (role: string) => tr(`role_${role}`);
 
 interface ListingProps<T> {
   title: string;
@@ -96,7 +96,11 @@ const centreColumns = (): TextColumn<Site>[] => [
   {title: tr('admin_name'), text: (row) => placeName(row.name)},
   {title: tr('admin_prefix'), from: 'tablet', text: (row) => row.code, show: asCode},
   {title: tr('phone'), text: (row) => row.phone, show: asNumber},
-  {title: tr('admin_membership'), from: 'tablet', text: (row) => tr('admin_member_' + row.membership)},
+  {
+    title: tr('admin_membership'),
+    from: 'tablet',
+    text: (row) => (row.membership ? tr(`admin_member_${row.membership}`) : ''),
+  },
   {title: tr('admin_address'), from: 'laptop', text: (row) => row.address, show: asCode},
   {title: tr('admin_posts'), isNumeric: true, text: (row) => row.posts},
 ];
@@ -105,8 +109,8 @@ const protocolColumns = (): TextColumn<Protocol>[] => [
   {title: tr('admin_name'), text: (row) => row.name},
   {title: tr('admin_code'), from: 'tablet', text: (row) => row.code, show: asCode},
   {title: tr('modality'), text: (row) => modalityText(row.modality)},
-  {title: tr('field_region'), from: 'tablet', text: (row) => row.region && tr('region_' + row.region)},
-  {title: tr('admin_skill'), from: 'laptop', text: (row) => tr('skill_' + row.skill)},
+  {title: tr('field_region'), from: 'tablet', text: (row) => row.region && tr(`region_${row.region}`)},
+  {title: tr('admin_skill'), from: 'laptop', text: (row) => tr(`skill_${row.skill}`)},
   {
     title: tr('admin_pathway'),
     text: (row) => (row.vital ? 'P0' : ''),
@@ -136,13 +140,13 @@ export function DirectoryTab({me, address, directory}: TabProps) {
   const actions = me.roles.includes('administrator') ? [retireColumn(setLeaving)] : [];
   const options = ['', ...roles].map((one): Option => [one, one ? roleText(one) : tr('admin_every')]);
   const byRole = {name: 'role', label: tr('admin_role'), options};
-  const listing = {title: tr('admin_of_' + of), filter: q};
+  const listing = {title: tr(`admin_of_${of}`), filter: q};
   return (
     <div className="panel flush" data-region="directory">
       <Tabs
         label={tr('admin_tab_directory')}
         tabs={Object.entries(counts).map(([name, count]) => ({
-          label: tr('admin_of_' + name),
+          label: tr(`admin_of_${name}`),
           count,
           isCurrent: name === of,
           href: href('admin', 'directory', {of: name}),

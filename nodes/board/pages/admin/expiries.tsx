@@ -3,7 +3,7 @@
 import {useState} from 'react';
 
 import {FormDialog, type Option} from '../actions/form_dialog';
-import type {Expiry, ExpiryList} from '../common/api_types';
+import type {Expiry} from '../common/api_types';
 import {addTexts, tr} from '../common/labels';
 import {call} from '../common/link';
 import {usePolling, useReply} from '../common/queries';
@@ -14,7 +14,7 @@ import type {Column} from '../design/table';
 import {Filters, Pending, Rows, useStep, type TabProps} from './parts';
 import {dayOf, matches} from './rules';
 
-addTexts({
+const texts = addTexts({
   admin_tab_expiries: ['Échéances', 'Expiries'],
   admin_only_expiries: ['Réservé aux responsables du service', 'For those who run the service'],
   admin_how_expiries: [
@@ -48,6 +48,9 @@ addTexts({
   ],
   expiry_done: ['Échéances prolongées : {0}.', 'Expiries extended: {0}.'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 const dateAndTime = (at: string) => at && `${dateText(at)} ${clock(at)}`;
 const kindsOf = (rows: Expiry[]) => [...new Set(rows.map((row) => row.kind))];
@@ -71,7 +74,7 @@ function ExtendDialog({rows, now, onClose, onDone}: ExtendProps) {
     const own = rows.filter((row) => row.kind === kind);
     const end = own[0].id.startsWith('key:') ? until : until.slice(0, 10) + 'T00:00Z';
     return (
-      <Line key={kind} label={tr('expiry_' + kind)}>
+      <Line key={kind} label={tr(`expiry_${kind}`)}>
         {tr('expiry_count', own.length, dateAndTime(end))}
       </Line>
     );
@@ -91,11 +94,7 @@ function ExtendDialog({rows, now, onClose, onDone}: ExtendProps) {
 }
 
 export function ExpiriesTab({me, link, address}: TabProps) {
-  const [list, again, refused] = useReply<ExpiryList>(
-    link,
-    'expiries',
-    (event) => event.kind === 'DirectoryApplied',
-  );
+  const [list, again, refused] = useReply(link, 'expiries', (event) => event.kind === 'DirectoryApplied');
   const [ticked, setTicked] = useState<string[]>([]);
   const {step, open, outcome, ...ending} = useStep<Expiry[]>(() => {
     setTicked([]);
@@ -124,7 +123,7 @@ export function ExpiriesTab({me, link, address}: TabProps) {
           subject
         ),
     },
-    {title: tr('admin_type'), cell: (row) => tr('expiry_' + row.kind) + (row.detail && ` (${row.detail})`)},
+    {title: tr('admin_type'), cell: (row) => tr(`expiry_${row.kind}`) + (row.detail && ` (${row.detail})`)},
     {title: tr('expiry_end'), cell: (row) => dateAndTime(row.until)},
     {
       title: tr('admin_state'),
@@ -138,7 +137,7 @@ export function ExpiriesTab({me, link, address}: TabProps) {
   ];
   const options = [...new Set(['', ...kindsOf(list.expiries), kind])].map((one): Option => [
     one,
-    tr('expiry_' + (one || 'all')),
+    tr(`expiry_${one || 'all'}`),
   ]);
   const actions = chosen.length ? (
     <>

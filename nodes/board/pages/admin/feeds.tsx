@@ -4,7 +4,7 @@ import {useState} from 'react';
 
 import type {Values} from '../actions/actions';
 import {FormDialog, reasonField, type Option} from '../actions/form_dialog';
-import type {DeliveryIncident, FeedList, FeedRow} from '../common/api_types';
+import type {DeliveryIncident, FeedRow} from '../common/api_types';
 import {placeName, tr, trCount} from '../common/labels';
 import {command, Refused} from '../common/link';
 import {usePolling, useReply} from '../common/queries';
@@ -101,9 +101,7 @@ function deliveryColumns(resend: (exams: string[]) => void): Column<DeliveryInci
       cell: (row) => (
         <>
           <span className={row.state === 'failed' ? 'bad' : 'warn'}>
-            {tr(
-              'admin_delivery_' + (row.state === 'failed' ? 'failed' : (row.reason ?? 'no_acknowledgement')),
-            )}
+            {tr(`admin_delivery_${row.state === 'failed' ? 'failed' : row.reason}`)}
           </span>
           {row.detail && <small>{tr('admin_hospital_answer', row.detail)}</small>}
         </>
@@ -137,7 +135,7 @@ function feedColumns(): Column<FeedRow>[] {
     {title: tr('admin_feed'), from: 'tablet', cell: (row) => <code>{row.feed}</code>},
     {
       title: tr('admin_state'),
-      cell: (row) => <Badge tone={tones[row.state]}>{tr('admin_feed_' + row.state)}</Badge>,
+      cell: (row) => <Badge tone={tones[row.state]}>{tr(`admin_feed_${row.state}`)}</Badge>,
     },
     {title: tr('admin_served_by'), from: 'laptop', cell: centresCell},
     {title: tr('admin_last_order'), from: 'laptop', cell: (row) => dayAndTime(row.last_order_at)},
@@ -149,9 +147,7 @@ function feedColumns(): Column<FeedRow>[] {
 }
 
 export function FeedsTab({me, link, address}: TabProps) {
-  const [list, again, refused] = useReply<FeedList>(link, 'feeds', (event) =>
-    /^(Delivery|Resend)/.test(event.kind),
-  );
+  const [list, again, refused] = useReply(link, 'feeds', (event) => /^(Delivery|Resend)/.test(event.kind));
   const {step: resent, open: resend, outcome, ...dialog} = useStep<string[]>(again);
   usePolling(again);
   if (!list) return <Pending refused={refused} />;
@@ -201,15 +197,13 @@ export function FeedsTab({me, link, address}: TabProps) {
         )}
       </Panel>
       <Panel title={tr('admin_feeds')} count={feeds.length} isFlush region="feeds">
-        <p className="admin-note">{tr(list.feeds ? 'admin_feeds_scope' : 'admin_feeds_unknown')}</p>
-        {list.feeds && (
-          <Rows
-            caption={tr('admin_list_of', tr('admin_feeds'))}
-            columns={feedColumns()}
-            rows={feeds}
-            keyOf={(row) => `${row.establishment} ${row.feed}`}
-          />
-        )}
+        <p className="admin-note">{tr('admin_feeds_scope')}</p>
+        <Rows
+          caption={tr('admin_list_of', tr('admin_feeds'))}
+          columns={feedColumns()}
+          rows={feeds}
+          keyOf={(row) => `${row.establishment} ${row.feed}`}
+        />
       </Panel>
       {resent && <ResendDialog exams={resent} role={role} {...dialog} />}
     </>

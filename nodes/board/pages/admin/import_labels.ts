@@ -2,7 +2,7 @@
 
 import {addTexts} from '../common/labels';
 
-addTexts({
+const texts = addTexts({
   admin_tab_tables: ['Import et export', 'Import and export'],
   admin_only_tables: [
     'Réservé aux administrateurs, aux chefs de garde et aux chefs de site',
@@ -103,3 +103,6 @@ addTexts({
   ],
   import_done: ['Import terminé : {0}', 'Imported: {0}'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}

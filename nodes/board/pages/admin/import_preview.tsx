@@ -33,7 +33,7 @@ function changeColumns(): Column<ImportChange>[] {
   return [
     {
       title: tr('import_change'),
-      cell: ({action}) => <Badge tone={tones[action]}>{tr('import_action_' + action)}</Badge>,
+      cell: ({action}) => <Badge tone={tones[action]}>{tr(`import_action_${action}`)}</Badge>,
     },
     {title: tr('admin_name'), cell: (one) => one.subject},
     {title: tr('import_detail'), cell: (one) => one.detail, className: 'import-text'},
@@ -68,7 +68,7 @@ function Summary({preview}: {preview: ImportPreview}) {
     <div className="import-summary row">
       <div className="stats">
         {actionCounts(preview.changes).map(({action, count}) => (
-          <Stat key={action} label={tr('import_action_' + action)} value={count} tone={tones[action]} />
+          <Stat key={action} label={tr(`import_action_${action}`)} value={count} tone={tones[action]} />
         ))}
         <Stat label={tr('import_unchanged')} value={preview.unchanged} />
       </div>

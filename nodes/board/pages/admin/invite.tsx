@@ -9,7 +9,7 @@ import {call, Refused} from '../common/link';
 import {dayAndTime} from '../common/time';
 import {personOptions} from './parts';
 
-addTexts({
+const texts = addTexts({
   invite: ['Inviter une personne', 'Invite a person'],
   invite_new: ['Nouvelle personne : {0}', 'New person: {0}'],
   invite_hospital: ['Hôpital', 'Hospital'],
@@ -42,6 +42,9 @@ addTexts({
     'Send this link to {0} only: it gives their access. It works once and will not be shown again. It expires: {1}.',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 /** What each role is asked besides a name. `?` marks an optional field. */
 const fieldsOfRole: Record<string, string[]> = {
@@ -71,14 +74,14 @@ function inviteFields(directory: Directory): FormField[] {
       ['CT,MR,CR,DX', tr('invite_all')],
       ['CT,CR,DX', tr('invite_no_mri')],
     ],
-    further_role: ['duty_head', 'site_lead', 'administrator'].map((role) => [role, tr('role_' + role)]),
+    further_role: ['duty_head', 'site_lead', 'administrator'].map((role) => [role, tr(`role_${role}`)]),
   };
   const fieldOf = (role: string, name: string): FormField => {
     const key = name.replace('?', '');
     const isOptional = key !== name;
     const field = {
       key: `${role}.${key}`,
-      label: tr('invite_' + key),
+      label: tr(`invite_${key}`),
       isOptional,
       when: {key: 'id', value: role},
     };
@@ -92,7 +95,7 @@ function inviteFields(directory: Directory): FormField[] {
     return {...field, options, value: options[0][0]};
   };
   const roles = Object.keys(fieldsOfRole);
-  const newPeople = roles.map((role): Option => [role, tr('invite_new', tr('role_' + role))]);
+  const newPeople = roles.map((role): Option => [role, tr('invite_new', tr(`role_${role}`))]);
   return [
     {key: 'id', label: tr('person'), value: 'reader', options: [...newPeople, ...personOptions(directory)]},
     ...roles.flatMap((role) => ['person', ...fieldsOfRole[role]].map((name) => fieldOf(role, name))),
@@ -121,8 +124,8 @@ export function InviteDialog({directory, onClose}: {directory: Directory; onClos
     );
   }
   const invite = (values: Record<string, string>) =>
-    call<Invitation>('keys/invite', inviteeOf(values)).then(setMade, (error) => {
-      throw error.body?.field ? new Refused(error.code, tr('invite_wrong_' + error.body.field)) : error;
+    call('keys/invite', inviteeOf(values)).then(setMade, (error) => {
+      throw error.body?.field ? new Refused(error.code, tr(`invite_wrong_${error.body.field}`)) : error;
     });
   return (
     <FormDialog

@@ -3,7 +3,7 @@
 import {useState} from 'react';
 
 import {FormDialog, type Option} from '../actions/form_dialog';
-import type {AccountChange, Directory, KeyCandidate, KeyList, KeyRow, Person} from '../common/api_types';
+import type {Directory, KeyCandidate, KeyList, KeyRow, Person} from '../common/api_types';
 import {keyFingerprint} from '../common/key_fingerprint';
 import {placeName, tr} from '../common/labels';
 import {call} from '../common/link';
@@ -38,7 +38,7 @@ function useExpiry(list: KeyList) {
 }
 
 function personSummary(person: Person) {
-  const roles = (person.role_names ?? []).map((role) => tr('role_' + role)).join(', ');
+  const roles = (person.role_names ?? []).map((role) => tr(`role_${role}`)).join(', ');
   return tr(
     'admin_gives_roles',
     [roles, placeName(person.establishment || person.site)].filter(Boolean).join(' · '),
@@ -131,7 +131,7 @@ function KeyFacts({row}: {row: KeyRow}) {
   return (
     <dl>
       <Line label={tr('person')}>{row.person}</Line>
-      <Line label={tr('admin_type')}>{tr('admin_key_named', tr('admin_kind_' + row.kind), row.id)}</Line>
+      <Line label={tr('admin_type')}>{tr('admin_key_named', tr(`admin_kind_${row.kind}`), row.id)}</Line>
       <Line label={tr('admin_current_end')}>{dateText(row.until) || tr('admin_no_end')}</Line>
     </dl>
   );
@@ -181,7 +181,7 @@ function RevokeDialog({list, row, isReset, onClose, onDone}: RowDialogProps & {i
 
 function FactorDialog({row, onClose, onDone}: RowDialogProps) {
   const reset = async () => {
-    const {replicated} = await call<AccountChange>('keys/reset-second-factor', {id: row.id});
+    const {replicated} = await call('keys/reset-second-factor', {id: row.id});
     onDone(tr('admin_factor_done', row.person) + (replicated ? '' : ' ' + tr('account_local')));
   };
   const title = tr('admin_factor_reset');
@@ -261,7 +261,7 @@ function KeyActions({row, open}: {row: KeyRow; open: Open}) {
   if (row.state === 'revoked') return null;
   const button = (name: KeyAction) => (
     <Button
-      label={tr(name === 'extend' && !row.until ? 'admin_do_limit' : 'admin_do_' + name)}
+      label={tr(name === 'extend' && !row.until ? 'admin_do_limit' : `admin_do_${name}`)}
       kind="quiet"
       isSmall
       onClick={() => open({name, key: row})}
@@ -291,11 +291,11 @@ function keyColumns(list: KeyList, open: Open): Column<KeyRow>[] {
     {
       title: tr('admin_type'),
       from: 'tablet',
-      cell: (row) => tr('admin_kind_' + row.kind) + (row.role && ` (${tr('role_' + row.role)})`),
+      cell: (row) => tr(`admin_kind_${row.kind}`) + (row.role && ` (${tr(`role_${row.role}`)})`),
     },
     {
       title: tr('admin_state'),
-      cell: (row) => <Badge tone={tones[row.state]}>{tr('admin_key_' + row.state)}</Badge>,
+      cell: (row) => <Badge tone={tones[row.state]}>{tr(`admin_key_${row.state}`)}</Badge>,
     },
     {
       title: tr('admin_until'),
@@ -315,11 +315,7 @@ function keyColumns(list: KeyList, open: Open): Column<KeyRow>[] {
 }
 
 export function KeysTab({link, address, directory}: TabProps) {
-  const [list, again, refused] = useReply<KeyList>(
-    link,
-    'keys',
-    (event) => event.kind === 'DirectoryApplied',
-  );
+  const [list, again, refused] = useReply(link, 'keys', (event) => event.kind === 'DirectoryApplied');
   const {step, open, outcome, ...ending} = useStep<Step>(again);
   usePolling(again);
   if (!list || !directory) return <Pending refused={refused} />;
@@ -327,7 +323,7 @@ export function KeysTab({link, address, directory}: TabProps) {
   const keys = listedKeys(list.keys, q, state);
   const dialog = {list, ...ending};
   const states = ['', 'expiring', 'expired', 'revoked', 'all'];
-  const options = states.map((one): Option => [one, tr('admin_show_' + (one || 'usable'))]);
+  const options = states.map((one): Option => [one, tr(`admin_show_${one || 'usable'}`)]);
   const byState = {name: 'state', label: tr('admin_state'), options};
   return (
     <>

@@ -2,7 +2,7 @@
 
 import {addTexts} from '../common/labels';
 
-addTexts({
+const texts = addTexts({
   // The tabs, and who may open them.
   admin_tab_keys: ['Comptes', 'Accounts'],
   admin_tab_feeds: ['Flux', 'Feeds'],
@@ -18,6 +18,11 @@ addTexts({
     'For administrators, support and duty heads only',
   ],
   admin_how_feeds: ['L’annuaire indique qui a ces rôles.', 'The directory shows who has these roles.'],
+  admin_only_directory: [
+    'Réservé aux administrateurs, au support, aux chefs de garde et aux auditeurs',
+    'For administrators, support, duty heads and auditors only',
+  ],
+  admin_how_directory: ['Un chef de garde peut vous renseigner.', 'A duty head can look it up for you.'],
   admin_only_audit: ['Réservé aux auditeurs', 'For auditors only'],
   admin_how_audit: [
     'Seul le rôle « auditeur » lit le journal, qui trace aussi les administrateurs et les chefs de garde. L’annuaire indique qui a ce rôle.',
@@ -167,10 +172,6 @@ addTexts({
     'Les nombres portent sur les examens encore en salle d’attente.',
     'The counts cover the exams that are still in the waiting room.',
   ],
-  admin_feeds_unknown: [
-    'Le centre qui répond est d’une version antérieure, qui ne donne pas l’état des flux.',
-    'The answering centre runs an earlier release, which does not report its feeds.',
-  ],
   admin_feed_failed: ['envoi refusé', 'delivery refused'],
   admin_feed_no_centre: ['aucun centre en service', 'no centre in service'],
   admin_feed_late: ['sans réponse', 'not answering'],
@@ -242,3 +243,6 @@ addTexts({
     'Version {0} of the directory. An administrator changes it by an import, or with',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}

@@ -35,7 +35,7 @@ export function TablesTab({me, address, directory}: TabProps) {
         <Tabs
           label={tr('admin_tab_tables')}
           tabs={subjects.map((one) => ({
-            label: tr('import_title_' + one),
+            label: tr(`import_title_${one}`),
             isCurrent: one === subject,
             href: href('admin', 'tables', {of: one}),
           }))}
@@ -53,7 +53,7 @@ async function readFiles(files: File[]) {
     return await Promise.all(
       files.map(async (file) => importFile(file.name, new Uint8Array(await file.arrayBuffer()))),
     );
-  } catch (error) {
+  } catch {
     throw new Refused('unreadable', tr('import_unreadable'));
   }
 }
@@ -84,7 +84,7 @@ function Import({subject, sites}: {subject: Subject; sites: Directory['sites']})
 
   const show = async (request: ImportRequest, of: string, isRenewed = false) => {
     setPreviewed(null);
-    const preview = await call<ImportPreview>('imports/preview', request);
+    const preview = await call('imports/preview', request);
     setPreviewed({request, options: of, preview, isRenewed});
   };
   useEffect(() => {
@@ -136,8 +136,8 @@ function Import({subject, sites}: {subject: Subject; sites: Directory['sites']})
   return (
     <>
       <div className="import-panels">
-        <Panel title={`${tr('import_files')} · ${tr('import_title_' + subject)}`} region="import">
-          <p className="soft">{tr('import_how_' + subject)}</p>
+        <Panel title={`${tr('import_files')} · ${tr(`import_title_${subject}`)}`} region="import">
+          <p className="soft">{tr(`import_how_${subject}`)}</p>
           <FileChoice names={files.map((file) => file.name)} isBusy={state.isBusy} onChoose={choose} />
           {subject === 'roster' && <Centres sites={sites} options={options} onChange={setOptions} />}
           {subject === 'roster' && <Period options={options} onChange={setOptions} />}
@@ -231,7 +231,7 @@ function Period({options, onChange}: OptionsProps) {
       {(['from', 'to'] as const).map((name) => (
         <Field
           key={name}
-          label={tr('import_' + name)}
+          label={tr(`import_${name}`)}
           type="date"
           value={options[name] ?? ''}
           onChange={(day) => onChange({...options, [name]: day})}
@@ -250,7 +250,7 @@ function Switches({subject, options, onChange}: OptionsProps & {subject: Subject
       {switchesOf[subject].map((name) => (
         <Check
           key={name}
-          label={tr('import_' + name)}
+          label={tr(`import_${name}`)}
           isOn={options[name] ?? false}
           onChange={(isOn) => onChange({...options, [name]: isOn})}
         />
@@ -267,7 +267,7 @@ function Exports({subject}: {subject: Subject}) {
         {exportsOf[subject].map((file) => (
           <a key={file} className="button" href={`/api/v1/exports/${file}?language=${language()}`} download>
             <Icon name="download" />
-            {tr('import_export_' + file.replace('.', '_'))}
+            {tr(`import_export_${file.replace('.', '_')}`)}
           </a>
         ))}
       </div>

@@ -11,7 +11,7 @@ import type {
   CapacityPlan,
   CapacityStudy,
 } from '../common/api_types';
-import {modalityText, placeOptions, tr, trCount} from '../common/labels';
+import {modalityText, placeOptions, tr, trCount, type LabelKey} from '../common/labels';
 import type {Link} from '../common/link';
 import {useDirectory, useReply} from '../common/queries';
 import type {SectionProps} from '../common/screen';
@@ -91,7 +91,7 @@ function nightTableColumns(): Column<CapacityNight>[] {
     {title: tr('capacity_night'), cell: (row) => nightText(row.date)},
     {
       title: tr('capacity_verdict'),
-      cell: (row) => <Badge tone={VERDICT_TONES[row.verdict]}>{tr('capacity_verdict_' + row.verdict)}</Badge>,
+      cell: (row) => <Badge tone={VERDICT_TONES[row.verdict]}>{tr(`capacity_verdict_${row.verdict}`)}</Badge>,
     },
     numeric(
       tr('capacity_readers'),
@@ -129,7 +129,7 @@ function NightsPanel({plan, tolerance}: PlanProps) {
       <RangeChart
         label={title}
         columns={plan.nights.map((night) => nightColumn(night, tolerance))}
-        tones={verdicts.map((name) => [VERDICT_TONES[name], tr('capacity_verdict_' + name)])}
+        tones={verdicts.map((name) => [VERDICT_TONES[name], tr(`capacity_verdict_${name}`)])}
         markLabel={tr('capacity_tolerance')}
       />
       <p className="capacity-note">{tr('capacity_nights_note')}</p>
@@ -187,8 +187,8 @@ function ReadingTimesPanel({history}: {history: CapacityHistory}) {
 }
 
 /** Asks again while the board computes. @param path empty: no request */
-function useStudy(link: Link, path: string) {
-  const [reply, again, refusal] = useReply<{state: string; study?: CapacityStudy}>(link, path, () => false);
+function useStudy(link: Link, path: 'capacity' | `capacity?${string}` | '') {
+  const [reply, again, refusal] = useReply(link, path, () => false);
   useEffect(() => {
     if (reply?.state === 'computing') again();
   }, [reply, again]);
@@ -232,7 +232,7 @@ function ScenarioForm({query}: {query: Query}) {
   );
 }
 
-function historyText(key: string, {history}: CapacityStudy) {
+function historyText(key: LabelKey, {history}: CapacityStudy) {
   return tr(key, history.days, history.readings, history.days_wanted, history.readings_wanted);
 }
 
@@ -329,8 +329,8 @@ export function Capacity({link, address: {query}}: SectionProps) {
   const scenario = scenarioOf(query);
   const days = scenarioOf({from: query.from});
   const isChanged = scenario !== days;
-  const today = useStudy(link, days ? 'capacity?' + days : 'capacity');
-  const changed = useStudy(link, isChanged ? 'capacity?' + scenario : '');
+  const today = useStudy(link, days ? `capacity?${days}` : 'capacity');
+  const changed = useStudy(link, isChanged ? `capacity?${scenario}` : '');
   const {study, refusal} = isChanged ? changed : today;
   const plan = study?.plan;
   return (

@@ -72,7 +72,7 @@ export function hourColumn(hour: CapacityHour): ChartColumn {
 }
 
 export function nightColumn(night: CapacityNight, tolerance: number): ChartColumn {
-  const verdict = tr('capacity_verdict_' + night.verdict);
+  const verdict = tr(`capacity_verdict_${night.verdict}`);
   return {
     ...night.worst_delayed_percent,
     label: dateText(night.date, {day: 'numeric'}),

@@ -46,7 +46,7 @@ function NextHour({forecast}: {forecast: CapacityForecast}) {
 export function ForecastPanel({link}: {link: Link}) {
   const isShown = CAPACITY_ROLES.includes(link.role);
   const path = isShown ? 'capacity/forecast' : '';
-  const [reply, again, refusal] = useReply<CapacityForecast>(link, path, () => false);
+  const [reply, again, refusal] = useReply(link, path, () => false);
   usePolling(again, REFRESH_MS);
   const hasHistory = !!reply?.next_hour && reply.history.quality !== 'insufficient';
   if (!isShown || !hasHistory) return null;

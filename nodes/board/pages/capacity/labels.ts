@@ -2,7 +2,7 @@
 
 import {addTexts} from '../common/labels';
 
-addTexts({
+const texts = addTexts({
   section_capacity: ['Effectifs', 'Staffing'],
   capacity_title: ['Effectifs nécessaires', 'Staffing needs'],
   capacity_detail: [
@@ -127,3 +127,6 @@ addTexts({
   capacity_outcome_waiting: ['Examens en attente', 'Exams waiting'],
   capacity_outcome_longest: ['Attente maximale, min', 'Longest wait, min'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}

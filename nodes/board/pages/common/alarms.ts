@@ -53,7 +53,7 @@ function notify(alarm: Alarm) {
     });
     shown.onclick = () => window.focus();
     return shown;
-  } catch (error) {
+  } catch {
     return null; // Android allows notifications from a service worker only
   }
 }

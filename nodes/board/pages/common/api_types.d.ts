@@ -171,7 +171,7 @@ export type AuditCriteria = {
 };
 
 export type AuditPage = {
-  /** Absent unless it was asked for, and no centre runs 0.3.0 or earlier. */
+  /** Absent unless it was asked for. */
   newest_first?: boolean;
   records: Array<AuditRecord>;
   /** The value of `page` for the next page; empty on the last. */
@@ -179,8 +179,8 @@ export type AuditPage = {
   /** The centres whose records are absent or incomplete. */
   missing: Array<{
     centre: string;
-    /** `not_listed`: it is not in `board.toml`. `removed`: it has left the federation. `no_trail`: its release has none. `order_too_broad`: the order number could not be resolved; search by exam number. */
-    why: "unreachable" | "not_listed" | "removed" | "no_trail" | "refused" | "unreadable" | "damaged" | "order_too_broad";
+    /** `not_listed`: it is not in `board.toml`. `removed`: it has left the federation. `order_too_broad`: the order number could not be resolved; search by exam number. */
+    why: "unreachable" | "not_listed" | "removed" | "refused" | "unreadable" | "damaged" | "order_too_broad";
   }>;
   request_warnings?: RequestWarnings;
 };
@@ -782,7 +782,7 @@ export type Event = {
   card?: ExamCard;
   /** For readerChanged and sessionAttached: the reader's mode after the event. */
   mode: ReaderMode;
-  /** With `mode`, from level 10 on: the reader is away because an offer expired. */
+  /** With `mode`: the reader is away because an offer expired. */
   missed_offer?: boolean;
   /** The kind's French label. */
   said: string;
@@ -833,7 +833,7 @@ export type ExamCard = {
   side?: Side;
   /** The regulator's free text with the protocol; at most `details`. */
   instructions?: string;
-  /** Starts at 1, and grows with each change that must be reviewed. 0 from an older node. */
+  /** Starts at 1, and grows with each change that must be reviewed. */
   revision?: number;
   /** As in an exam. */
   unacked?: Array<string>;
@@ -929,7 +929,7 @@ export type Submit = {
   assessments?: Array<Assessment>;
   /** Set by the entry node: each request before the node completed it, or none. */
   as_sent?: Array<ExamRequest>;
-  /** Set by the entry node, from level 10 on; at most 1,024. */
+  /** Set by the entry node; at most 1,024. */
   twins?: Array<Twin>;
 };
 
@@ -966,20 +966,20 @@ export type ExamRequest = {
   priors?: Array<string>;
 };
 
-/** From level 10 on. The entry node sets it; clients leave it out. */
+/** The entry node sets it; clients leave it out. */
 export type Assessment = {
   impact?: Impact;
   /** 1 side, 2 procedure, 4 modality, 8 region, 16 injection, 32 patient, 64 hazard, 128 cancellation, 256 urgency, 512 question, 1024 status, 2048 contact, 4096 other, 8192 the message was set aside. */
   concerns?: number;
   /** The patient, or a number by which the hospital files the report, became known or changed. */
   changes_filing?: boolean;
-  /** From level 11 on: the order has clinical text that it did not have, whatever it says. */
+  /** The order has clinical text that it did not have, whatever it says. */
   has_new_text?: boolean;
-  /** From level 12 on, what is new or worse: 1 allergy, 2 kidneys, 4 implant, 8 pregnancy, 16 a known precaution, 32 any other danger, 64 a critical value of another analyte. With 0, a stop applies to every protocol. */
+  /** What is new or worse: 1 allergy, 2 kidneys, 4 implant, 8 pregnancy, 16 a known precaution, 32 any other danger, 64 a critical value of another analyte. With 0, a stop applies to every protocol. */
   new_hazards?: number;
   /** Likewise, what the order no longer has. */
   lifted_hazards?: number;
-  /** From level 12 on: `vitalCue` replaces the exam's. */
+  /** `vitalCue` replaces the exam's. */
   sets_vital_cue?: boolean;
   vital_cue?: VitalCue;
   /** From level 13 on: left or right, if the clinical question names only that one. */
@@ -1026,7 +1026,7 @@ export type ReleaseClaim = {
 /** The exam waits until the requester has answered. */
 export type AskInfo = {
   exam: ExamNumber;
-  /** At most `details`; 128 bytes below level 10. After 8 answers, further questions get limit_reached. */
+  /** At most `details`. After 8 answers, further questions get limit_reached. */
   question: string;
 };
 
@@ -1047,14 +1047,14 @@ export type Accept = {
   /** Sets the modality if the request has none; otherwise `unknown`. */
   modality?: Modality;
   region?: Region;
-  /** From level 9 on: free text for the technologist; at most `details`. */
+  /** Free text for the technologist; at most `details`. */
   instructions?: string;
-  /** From level 10 on: the exam's `revision` as the user saw it. If the order has changed since, the reply is `stale`. 0: from level 13 on, the revision at the claim or at the last review; the reason is then `revision_needed`. */
+  /** The exam's `revision` as the user saw it. If the order has changed since, the reply is `stale`. 0: from level 13 on, the revision at the claim or at the last review; the reason is then `revision_needed`. */
   revision?: number;
   checklist?: Checklist;
 };
 
-/** From level 11 on: what the regulator knows when giving a protocol. No answer is required. */
+/** What the regulator knows when giving a protocol. No answer is required. */
 export type Checklist = {
   allergy?: CheckAnswer;
   renal?: CheckAnswer;
@@ -1093,7 +1093,7 @@ export type AcquisitionComplete = {
   images?: number;
   /** A regulator released the exam before all images arrived. */
   partial?: boolean;
-  /** From level 9 on: the radiation dose with its unit, for the report; at most 256 bytes. It replaces an earlier one, also after the exam has become READY. */
+  /** The radiation dose with its unit, for the report; at most 256 bytes. It replaces an earlier one, also after the exam has become READY. */
   dose?: string;
 };
 
@@ -1129,13 +1129,13 @@ export type ReportText = {
   report?: string;
   /** At most `report`. */
   text: string;
-  /** The code of a critical finding that the hospital must acknowledge. For a preliminary report, from level 9 on. */
+  /** The code of a critical finding that the hospital must acknowledge. */
   critical?: string;
   /** The exam's `revision` as the author saw it. 0: the one that they accepted or last acknowledged. If the patient, side, procedure, modality, region or injection has changed since, the text is stored and not sent. The reply is then `stale` with the reason `request_changed`, and the reader still has the exam. */
   revision?: number;
-  /** For `sign`, from level 12 on: the exam's `result_index` when the author was shown its `opinions`. An answer that they were not shown opens the task `unread_answer`. */
+  /** For `sign`: the exam's `result_index` when the author was shown its `opinions`. An answer that they were not shown opens the task `unread_answer`. */
   seen?: string;
-  /** For `sign` of a review, from level 12 on: the text becomes the reviewed exam's report, signed by the reviewer. Give the review's `countersign.index` as it was shown. If the text under review has changed since, the reply is `stale` with the reason `reviewed_text_changed`, and the reviewer still has the review. 0: the text is only an answer to the author. */
+  /** For `sign` of a review: the text becomes the reviewed exam's report, signed by the reviewer. Give the review's `countersign.index` as it was shown. If the text under review has changed since, the reply is `stale` with the reason `reviewed_text_changed`, and the reviewer still has the review. 0: the text is only an answer to the author. */
   countersigns?: string;
   /** The `confirmed` of this very text's read-back, once the author has confirmed its questions. Without it, a text that names only the side opposite to the order is stored and not sent. The reply is then `wrong_state` with the reason `side_unconfirmed`, and the reader still has the exam. */
   confirmed?: string;
@@ -1153,7 +1153,7 @@ export type SettleLate = {
   adopt?: boolean;
 };
 
-/** From an administrator or the leader: raises the feature level, once every voter supports it. */
+/** From an administrator or a node: raises the feature level, once every voter supports it. */
 export type SetLevel = {
   level?: number;
 };
@@ -1187,11 +1187,11 @@ export type Directory = {
   sets_privacy?: boolean;
   /** Only in the log entry that founds a federation; ignored elsewhere, and never sent to a client. */
   patient_secret?: Bits128;
-  /** From level 9 on: what SetShift changed, the oldest first; at most 8,192. Ignored in applyDirectory. */
+  /** What SetShift changed, the oldest first; at most 8,192. Ignored in applyDirectory. */
   swaps?: Array<RosterSwap>;
   /** In applyDirectory. False: each protocol keeps its current `injection`. */
   sets_injection?: boolean;
-  /** From level 10 on: replaced and removed identities, the oldest first. Ignored in applyDirectory. */
+  /** Replaced and removed identities, the oldest first. Ignored in applyDirectory. */
   former?: Array<PartyIdentity>;
   /** In applyDirectory. False: each protocol keeps its current `procedureCodes`. */
   sets_procedure_codes?: boolean;
@@ -1222,9 +1222,8 @@ export type Site = {
   priority?: number;
   /** The named posts, as many as `posts`; a reader must attach at a free one. Empty: posts are only counted. At most 1,024. */
   enrolled?: Array<Post>;
-  /** From level 9 on: its name on screens and documents. */
+  /** Its name on screens and documents. */
   display_name?: string;
-  /** From level 9 on. */
   works_alone?: WorksAlone;
 };
 
@@ -1328,7 +1327,7 @@ export type Establishment = {
   wado_root?: string;
   /** The AE title of its archive, for retrieval by C-MOVE. */
   ae_title?: string;
-  /** From level 9 on, like the next two: its real name, for screens and documents. */
+  /** Its real name, for screens and documents. */
   display_name?: string;
   /** Its postal address; at most 256 bytes. */
   address?: string;
@@ -1412,7 +1411,7 @@ export type Key = {
   from?: Timestamp;
   /** The validity period: UTC, ms. `until` is exclusive; 0: no limit. */
   until?: Timestamp;
-  /** From level 9 on: the only role in which a person's key can act. none: all roles of the person. */
+  /** The only role in which a person's key can act. none: all roles of the person. */
   role?: Role;
 };
 
@@ -1430,9 +1429,8 @@ export type Protocol = {
   quiet?: string;
   /** A second reader is invited when the reading starts. */
   collegial?: boolean;
-  /** From level 10 on. */
   injection?: Injection;
-  /** From level 11 on: the CCAM or LOINC codes that it covers; at most 64. */
+  /** The CCAM or LOINC codes that it covers; at most 64. */
   procedure_codes?: Array<string>;
 };
 
@@ -1472,7 +1470,7 @@ export type Rules = {
   overflow_open?: string;
   overflow_close?: string;
   no_show?: string;
-  /** From level 9 on, like the next two. A person sees only the patients that their work requires. */
+  /** A person sees only the patients that their work requires. */
   need_to_know?: boolean;
   /** Days until a closed exam is erased. 0: it is kept for ever. */
   keep_closed?: number;
@@ -1653,14 +1651,14 @@ export type AnswerCancel = {
   reason: string;
 };
 
-/** Records that a result was communicated orally. From level 12 on, it settles a critical result. */
+/** Records that a result was communicated orally. It settles a critical result. */
 export type TellResult = {
   exam: ExamNumber;
   /** The function of the person who was informed. */
   to?: string;
-  /** Without patient data. At most `details`; 128 bytes below level 10. */
+  /** Without patient data. At most `details`. */
   text?: string;
-  /** From level 12 on: the exam's `result_index` as the caller saw it. A newer result still needs its call, and the reply is then `ok` with the reason `newer_result`. 0: from level 13 on, the results that existed when the task to phone them opened; a reader's call covers only their own marks. */
+  /** The exam's `result_index` as the caller saw it. A newer result still needs its call, and the reply is then `ok` with the reason `newer_result`. 0: from level 13 on, the results that existed when the task to phone them opened; a reader's call covers only their own marks. */
   seen?: string;
 };
 
@@ -1672,9 +1670,9 @@ export type ReviseReport = {
   kind: ReportKind;
   /** At most `report`. */
   text: string;
-  /** The code of a critical finding that the hospital must acknowledge. From level 9 on; ignored for a withdrawal. */
+  /** The code of a critical finding that the hospital must acknowledge. Ignored for a withdrawal. */
   critical?: string;
-  /** From level 10 on, a correction without `critical` keeps the report's mark unless this is set. */
+  /** A correction without `critical` keeps the report's mark unless this is set. */
   drops_critical?: boolean;
   /** As in ReportText; ignored for a withdrawal. */
   revision?: number;
@@ -1704,7 +1702,7 @@ export type CloseTask = {
   reason: string;
   /** As in Accept, for reviewChange, ackChange and `samePatient`. 0: the revision when the task opened. */
   revision?: number;
-  /** For the task `identity`, from level 12 on: the exam takes the identity that its warning names. Otherwise it keeps its patient. */
+  /** For the task `identity`: the exam takes the identity that its warning names. Otherwise it keeps its patient. */
   same_patient?: boolean;
   /** For `unread_answer`: the exam's `result_index` as it was shown. A newer answer keeps its task. 0: from level 13 on, the answers that existed when the task opened. For `critical_result`, and from level 13 on for `call_hospital` and `phone_preliminary`: as in TellResult. For a task that has a `newest_item`: at least that value, or the command is refused with `task_has_new_item`. Closing `call_technologist` is a RecordCall without `through`. */
   seen?: string;
@@ -1736,7 +1734,7 @@ export type AskRead = {
   reader?: DirectoryName;
   /** The parent exam cannot be signed until this reading is done. */
   mandatory?: boolean;
-  /** Refused with `bad_value` if it is empty or left out. Without patient data. At most `details`; 128 bytes below level 10. */
+  /** Refused with `bad_value` if it is empty or left out. Without patient data. At most `details`; */
   question?: string;
 };
 
@@ -1807,7 +1805,7 @@ export type Reopen = {
   record?: string;
 };
 
-/** From level 7 on: adds a new key beside an old one, for the same person or centre and with the same expiry date. */
+/** Adds a new key beside an old one, for the same person or centre and with the same expiry date. */
 export type RotateKey = {
   /** The old key's id, as in Welcome.key and the directory; 0: this connection's key. */
   key?: number;
@@ -1817,7 +1815,7 @@ export type RotateKey = {
   until?: Timestamp;
 };
 
-/** From level 9 on: the technologist or reader who has the exam has seen a change that came after the protocol. The command repeats the values that were shown. It is refused as `stale` if the order has changed again. */
+/** The technologist or reader who has the exam has seen a change that came after the protocol. The command repeats the values that were shown. It is refused as `stale` if the order has changed again. */
 export type AckChange = {
   exam: ExamRef;
   modality?: Modality;
@@ -1828,7 +1826,7 @@ export type AckChange = {
   revision?: number;
 };
 
-/** By support, the duty head or an administrator, from level 9 on: makes deliveries pending again, also those of a closed exam. Later versions follow the one that is sent again, so that the hospital receives the newest text last. */
+/** By support, the duty head or an administrator: makes deliveries pending again, also those of a closed exam. Later versions follow the one that is sent again, so that the hospital receives the newest text last. */
 export type ResendReport = {
   exam: ExamNumber;
   /** 0: the deliveries that failed; if none failed, the newest version. */
@@ -1839,7 +1837,7 @@ export type ResendReport = {
   record?: string;
 };
 
-/** From level 9 on, by an administrator: confirms, dates or revokes one person's key. If anything changes, the directory's version grows by one. Refused if it would leave no administrator with a key that stays valid. */
+/** By an administrator: confirms, dates or revokes one person's key. If anything changes, the directory's version grows by one. Refused if it would leave no administrator with a key that stays valid. */
 export type ChangeKey = {
   /** Binary data, which the API leaves empty. */
   key?: string;
@@ -1856,7 +1854,7 @@ export type ChangeKey = {
   role?: Role;
 };
 
-/** From level 9 on, by an administrator: changes the address at which the other nodes reach a centre. */
+/** By an administrator: changes the address at which the other nodes reach a centre. */
 export type MoveSite = {
   /** Its name. */
   site?: string;
@@ -1864,7 +1862,7 @@ export type MoveSite = {
   address?: string;
 };
 
-/** From level 9 on: erases closed exams on every node, all or none. It cannot be undone. */
+/** Erases closed exams on every node, all or none. It cannot be undone. */
 export type Forget = {
   /** From a node: every exam that was closed up to this log index. */
   through?: string;
@@ -1879,7 +1877,7 @@ export type Forget = {
   reason?: string;
   /** From an auditor: the keys of studies and AI results that have no exam; at most 1,024. */
   unmatched?: Array<Bits128>;
-  /** From an auditor, from level 10 on; at most 1,024. */
+  /** From an auditor; at most 1,024. */
   memos?: Array<MemoKey>;
   /** Set by the entry node: the hospital under which its `patient` query has listed all of `exams`. */
   listed_under?: DirectoryName;
@@ -1894,7 +1892,7 @@ export type MemoKey = {
 
 export type MemoKind = "" | "patient" | "alias" | "merge" | "cancellation" | "phoned_exam" | "refused_order" | "closed_exam" | "unlinked_studies" | "health" | "lost_history";
 
-/** From level 9 on, by a board: stores a person's account. The answer's index is its new revision. */
+/** By a board: stores a person's account. The answer's index is its new revision. */
 export type StoreAccount = {
   /** Binary data, which the API leaves empty. */
   key?: string;
@@ -1904,7 +1902,7 @@ export type StoreAccount = {
   blob?: string;
 };
 
-/** From level 9 on. Everybody who may see the exam's clinical data can read the message. */
+/** Everybody who may see the exam's clinical data can read the message. */
 export type PostMessage = {
   exam: ExamNumber;
   /** A random id that the client chooses once for each message, so that a repeated request stores one. */
@@ -1915,14 +1913,14 @@ export type PostMessage = {
   text?: string;
 };
 
-/** From level 9 on: marks the exam's messages to the sender's role as read. */
+/** Marks the exam's messages to the sender's role as read. */
 export type ReadMessages = {
   exam: ExamNumber;
   /** The id of the newest message that was shown. 0: from level 13 on, only the oldest unread one, unless another was unread when it came. If one is left, the reply is `ok` with the reason `newer_item`. */
   through?: string;
 };
 
-/** From level 9 on, by a PACS gateway: the state of one study. The waiting room matches it to an exam by hospital, by accession number or UID, and by patient. It may be repeated. */
+/** By a PACS gateway: the state of one study. The waiting room matches it to an exam by hospital, by accession number or UID, and by patient. It may be repeated. */
 export type NoteStudy = {
   establishment?: DirectoryName;
   /** StudyInstanceUID. */
@@ -1951,7 +1949,7 @@ export type NoteStudy = {
 
 export type StudyState = "" | "growing" | "quiet" | "gone" | "prior";
 
-/** From level 9 on: a regulator's decision on a study. No gateway overrides it. */
+/** A regulator's decision on a study. No gateway overrides it. */
 export type SettleStudy = {
   /** The exam to link to or unlink from. Optional for dismiss. */
   exam: ExamNumber;
@@ -1966,7 +1964,7 @@ export type SettleStudy = {
 
 export type StudyAction = "" | "link" | "unlink" | "dismiss";
 
-/** From level 9 on: one result of an AI engine, matched as a study is. A result without an exam is kept for 24 hours. `positive` and `doubt` raise the urgency as AddFinding does. */
+/** One result of an AI engine, matched as a study is. A result without an exam is kept for 24 hours. `positive` and `doubt` raise the urgency as AddFinding does. */
 export type NoteFinding = {
   establishment?: DirectoryName;
   accession?: string;
@@ -2016,7 +2014,7 @@ export type SetObjection = {
   listed_under?: DirectoryName;
 };
 
-/** From level 10 on: a hospital's refused orders have been dealt with. */
+/** A hospital's refused orders have been dealt with. */
 export type ClearRefusedOrders = {
   hospital?: DirectoryName;
   /** 0: any. */
@@ -2025,19 +2023,19 @@ export type ClearRefusedOrders = {
   through?: string;
 };
 
-/** From level 10 on: a person leaves. Their roles, keys, sessions and shifts end. */
+/** A person leaves. Their roles, keys, sessions and shifts end. */
 export type RetirePerson = {
   person?: DirectoryName;
 };
 
-/** From level 10 on: records that a hospital has resent what a lost centre may have held. */
+/** Records that a hospital has resent what a lost centre may have held. */
 export type ConfirmResend = {
   hospital?: DirectoryName;
   /** Requests after this log index stay. */
   through?: string;
 };
 
-/** From level 10 on: exchanges an open invitation for the key of its holder's new account. */
+/** Exchanges an open invitation for the key of its holder's new account. */
 export type AcceptInvitation = {
   /** Binary data, which the API leaves empty. */
   invitation?: string;
@@ -2045,20 +2043,20 @@ export type AcceptInvitation = {
   key?: string;
 };
 
-/** From level 11 on: records the radiation dose, without completing the images. */
+/** Records the radiation dose, without completing the images. */
 export type RecordDose = {
   exam: ExamRef;
   /** With its unit; 1 to 256 bytes. It replaces an earlier one. */
   dose?: string;
 };
 
-/** From level 11 on: the hospital has opened this version, which no feed has acknowledged. */
+/** The hospital has opened this version, which no feed has acknowledged. */
 export type AckReport = {
   exam: ExamRef;
   version?: number;
 };
 
-/** From level 12 on: the sender has seen the exam's instructions to their role. */
+/** The sender has seen the exam's instructions to their role. */
 export type AckInstructions = {
   exam: ExamRef;
   /** The number of the newest instruction that was shown. 1: none, since numbers start at 2. 0: from level 13 on, only the oldest pending one, unless another was pending when it was issued. If one is left, the reply is `ok` with the reason `newer_item`. */
@@ -2067,7 +2065,7 @@ export type AckInstructions = {
   only_opened?: boolean;
 };
 
-/** From level 12 on: the sender has phoned the protocol and the pending instructions to the hospital. */
+/** The sender has phoned the protocol and the pending instructions to the hospital. */
 export type RecordCall = {
   exam: ExamNumber;
   /** The function of the person who answered. */
@@ -2076,7 +2074,7 @@ export type RecordCall = {
   through?: number;
 };
 
-/** From level 12 on: postpones the escalation of a wait. A higher urgency ends the deferral. */
+/** Postpones the escalation of a wait. A higher urgency ends the deferral. */
 export type DeferWait = {
   exam: ExamNumber;
   /** A name from the exam's `waits`. */
@@ -2157,7 +2155,7 @@ export type Exam = {
   /** Such as `critical`; see `ExamCard.flags` in `messages/schema/vigie.capnp`. */
   flags: Array<string>;
   /** The number of unread messages by addressee. An addressee without any is left out. */
-  unread_messages?: {
+  unread_messages: {
     requester?: number;
     technologist?: number;
     regulator?: number;
@@ -2233,7 +2231,7 @@ export type Exam = {
   /** **May be another patient's.** */
   possible_priors?: Array<PriorStudy>;
   /** When HL7 said "done", if the PACS had to confirm. */
-  acquisition_reported_at?: Timestamp;
+  acquisition_reported_at: Timestamp;
   protocol_version: number;
   /** The latest version that the technologist acknowledged. */
   protocol_acked: number;
@@ -2251,7 +2249,7 @@ export type Exam = {
   possible_findings?: Array<Finding>;
   /** `received_at` in federation time. It never changes. */
   received_stamp?: string;
-  first_image_at?: Timestamp;
+  first_image_at: Timestamp;
   signed_at: Timestamp;
   delivered_at: Timestamp;
   reports: Array<Report>;
@@ -2285,16 +2283,16 @@ export type Exam = {
   new_texts?: Array<string>;
   /** The same with English labels. */
   new_texts_english?: Array<string>;
-  /** The regulator's answers with the protocol; absent below level 11. */
+  /** The regulator's answers with the protocol. */
   checklist?: Array<CheckRow>;
   /** The hospital has said more since. */
   checklist_outdated?: boolean;
   /** With `role=regulator`. */
   checks?: Array<CheckAdvice>;
-  establishment_id?: number;
+  establishment_id: number;
   /** The hospital has said that all images are there, perhaps without their count. */
   images_complete?: boolean;
-  /** In an open review, from level 12 on. */
+  /** In an open review. */
   countersign?: Countersign;
   /** Of a split exam. `reports` has them as one text. */
   regions?: Array<RegionText>;
@@ -2402,8 +2400,8 @@ export type CriticalResult = {
   told: string;
   /** Empty if the time was not recorded. */
   at: Timestamp;
-  /** Oldest first; from level 12 on. */
-  marks?: Array<CriticalMark>;
+  /** Oldest first. */
+  marks: Array<CriticalMark>;
 };
 
 /** One doctor's critical finding. */
@@ -2509,11 +2507,11 @@ export type Finding = {
   raised: boolean;
   at: Timestamp;
   /** **Only `negative` means that nothing was found.** */
-  verdict?: "positive" | "negative" | "doubt" | "unknown";
+  verdict: "positive" | "negative" | "doubt" | "unknown";
   /** The code of what the engine looked for. */
-  subject?: string;
+  subject: string;
   /** The engine's own words. */
-  value?: string;
+  value: string;
   /** Of a possible one, what is in doubt: `patient` or `exam`. */
   caveat?: string;
 };
@@ -2557,7 +2555,7 @@ export type Report = {
   kind: ReportKind;
   author: DirectoryName;
   /** The author's id in the directory. */
-  author_id?: number;
+  author_id: number;
   site: DirectoryName;
   at: Timestamp;
   index: LogIndex;
@@ -2566,7 +2564,7 @@ export type Report = {
   settled: boolean;
   text?: string;
   /** If false, the text is stored as received, and invalid bytes are shown as U+FFFD. */
-  is_utf8?: boolean;
+  is_utf8: boolean;
   /** It was written for another patient, side or procedure, and is not sent. A hospital's user gets a notice in place of its text. */
   misses_change?: boolean;
   /** A `late` text that the room did not send: the request had changed, or its author is supervised. Unless it is `settled`, its author can send it again after the review. */
@@ -2579,7 +2577,7 @@ export type Report = {
   replaced?: boolean;
   /** The length of the directory's `former` when it was signed. */
   revision?: number;
-  /** The id of its CDA document for the first recipient; level 11. */
+  /** The id of its CDA document for the first recipient. */
   document_id?: string;
   /** The label (group `report`) to show in place of `kind`, because of a cut. */
   standing?: string;
@@ -2647,8 +2645,7 @@ export type Delivery = {
   /** The hospital's answer; only its code if you may not see the patient. */
   detail: string;
   preliminary?: boolean;
-  /** An older node omits it. */
-  kind?: "report" | "ending" | "preliminary" | "protocol" | "not_cancelled" | "chart_withdrawal" | "recall";
+  kind: "report" | "ending" | "preliminary" | "protocol" | "not_cancelled" | "chart_withdrawal" | "recall";
   /** It has `failed`, and is still being sent. */
   retrying?: boolean;
   /** The patient number that it went under; only in an exam. */
@@ -2827,7 +2824,7 @@ export type Expiry = {
   subject: string;
   /** Such as a key's id, or a privilege's modalities. */
   detail: string;
-  /** Empty for a certificate below level 12. */
+  /** Empty if a certificate's date is not recorded. */
   until: Timestamp;
   /** Names it in an extension; empty if it cannot be extended. */
   id: string;
@@ -2849,7 +2846,7 @@ export type ExpiryList = {
 
 export type FeedList = {
   now: Timestamp;
-  /** At most 1,000, those in trouble first. Absent if a node of an earlier release answers. */
+  /** At most 1,000, those in trouble first. Absent for a user who is confined to one hospital. */
   feeds?: Array<FeedRow>;
   /** As in `incidents`. */
   deliveries: Array<DeliveryIncident>;
@@ -2892,15 +2889,14 @@ export type DeliveryIncident = {
   /** The hospital's answer; only its code if you may not see the patient. */
   detail: string;
   preliminary?: boolean;
-  /** An older node omits it. */
-  kind?: "report" | "ending" | "preliminary" | "protocol" | "not_cancelled" | "chart_withdrawal" | "recall";
+  kind: "report" | "ending" | "preliminary" | "protocol" | "not_cancelled" | "chart_withdrawal" | "recall";
   /** It has `failed`, and is still being sent. */
   retrying?: boolean;
   /** The patient number that it went under; only in an exam. */
   patient_id?: string;
-  reason?: "no_acknowledgement" | "centre_out_of_service" | "failed";
+  reason: "no_acknowledgement" | "centre_out_of_service" | "failed";
   /** The hospital's. */
-  phone?: string;
+  phone: string;
 };
 
 export type CapacityStudy = {
@@ -3080,8 +3076,8 @@ export type ExamList = {
   /** False if more than 1,000 exams match. */
   complete: boolean;
   /** The number of exams that match, listed or not. */
-  matching?: number;
-  /** Their numbers by urgency, then by state. */
+  matching: number;
+  /** Their numbers by urgency, then by state. A list that joins two rooms may lack them. */
   counts?: { [key: string]: { [key: string]: number } };
   exams: Array<ExamRow>;
   /** Set if the caller sees only this hospital's exams. */
@@ -3130,7 +3126,7 @@ export type ExamRow = {
   /** Such as `critical`; see `ExamCard.flags` in `messages/schema/vigie.capnp`. */
   flags: Array<string>;
   /** The number of unread messages by addressee. An addressee without any is left out. */
-  unread_messages?: {
+  unread_messages: {
     requester?: number;
     technologist?: number;
     regulator?: number;
@@ -3264,20 +3260,20 @@ export type StudyList = {
 export type LocalRoom = {
   state: LocalState;
   /** Of this state. */
-  since?: Timestamp;
+  since: Timestamp;
   /** The time of the centre's copy of the shared room. */
-  shared_as_of?: Timestamp;
+  shared_as_of: Timestamp;
   /** The number of exams in the local room. */
-  exams?: number;
+  exams: number;
   /** HL7 messages that wait for the shared room. */
-  stored_messages?: number;
-  confirmed_by?: DirectoryName;
+  stored_messages: number;
+  confirmed_by: DirectoryName;
   /** Why the centre cannot work alone: `level_too_low`, `out_of_federation`, `disk_stalled` or `journal_unusable`; empty if it can. */
-  unavailable?: string;
+  unavailable: string;
   /** Those of `exams` that wait for a regulator or a reader. */
-  waiting?: number;
+  waiting: number;
   /** By a quarantine: nobody can read its exams before the rejoin. */
-  frozen?: boolean;
+  frozen: boolean;
   /** Only in `local`: whether you may open it now. */
   may_confirm?: boolean;
   /** Only in `local`: whether you may ask for the return now. */
@@ -3320,7 +3316,7 @@ export type FederationState = {
   /** False if `served_by` is cut off. Its counts, and what it says of other centres, are then outdated. */
   in_service: boolean;
   /** Of `served_by`. */
-  local_room?: LocalRoom;
+  local_room: LocalRoom;
   /** How far back `flows` and `latest` reach. */
   recent_minutes: number;
   centres: Array<FederationCentre>;
@@ -3345,7 +3341,7 @@ export type FederationCentre = {
   is_leader: boolean;
   /** Its site lead has declared reduced capacity. */
   degraded: boolean;
-  /** The round trip of the idle link from `served_by`, measured on the nodes' own frames. Null for `served_by` itself, and for a centre that does not answer or is of a release that does not measure it. */
+  /** The round trip of the idle link from `served_by`, measured on the nodes' own frames. Null for `served_by` itself, and for a centre that does not answer. */
   round_trip_ms: number | null;
   /** The centre that relays the frames of `served_by`; empty if they go directly. */
   via: string;
@@ -3679,17 +3675,17 @@ export type Incidents = {
     establishment: DirectoryName;
     since: Timestamp;
     /** The hospital's. */
-    phone?: string;
+    phone: string;
   }>;
   /** Exams whose images are not arriving. */
   images: Array<WaitingExam>;
   /** Support's tasks, and those from an outage or a change. */
   tasks: Array<{
     exam: ExamNumber;
-    establishment?: DirectoryName;
+    establishment: DirectoryName;
     urgency?: Urgency;
     /** The hospital's. */
-    phone?: string;
+    phone: string;
     task: TaskKind;
     due_at: Timestamp;
     overdue: boolean;
@@ -3697,7 +3693,7 @@ export type Incidents = {
   /** Centres in trouble. */
   centres: Array<{
     site: string;
-    in_service?: boolean;
+    in_service: boolean;
     /** The same as `in_service`. */
     reachable: boolean;
     draining: boolean;
@@ -3705,7 +3701,7 @@ export type Incidents = {
     degraded: boolean;
   }>;
   /** Refused HL7 messages, until they get through, a regulator dismisses them or a day has passed. */
-  refused?: Array<RefusedMessage>;
+  refused: Array<RefusedMessage>;
   /** HL7 links that fail, or soon will. */
   links?: Array<LinkIncident>;
   /** Keys that exceeded their budget in the last minute, at most 16 for each centre. */
@@ -3724,10 +3720,9 @@ export type Incidents = {
   }>;
   /** Of disks, certificates, boards and gateways. */
   findings?: Array<HealthFinding>;
-  /** The waits that are due. A node of an earlier release omits the key. */
-  waits?: Array<WaitGroup>;
-  /** A node of an earlier release omits the key. */
-  idle?: IdleExams;
+  /** Those that are due. */
+  waits: Array<WaitGroup>;
+  idle: IdleExams;
   /** The tables that are nearly full. */
   filling?: Array<TableUse>;
   /** Only in a local room. Unsigned exams whose transfer to the shared room has not ended. */
@@ -3885,9 +3880,9 @@ export type Status = {
   /** Its own proposals commit. If false, the rest may be outdated. */
   in_service: boolean;
   /** Of `served_by`. */
-  local_room?: LocalRoom;
+  local_room: LocalRoom;
   /** Of the latest erasure; 0 if there is none. */
-  erasure_index?: LogIndex;
+  erasure_index: LogIndex;
   /** The membership change that waits for more running voters. Only the leader knows it. */
   members_wait: string;
   /** Days that all calendars still cover; -1 if there are none. */
@@ -3899,7 +3894,7 @@ export type Status = {
     /** Unix time. */
     until_ms: number;
   }>;
-  clock?: ClockStatus;
+  clock: ClockStatus;
   duty: Duty;
   /** Groups whose overflow is open. */
   overflowing: Array<string>;
@@ -3907,9 +3902,9 @@ export type Status = {
   /** A row goes when a message is accepted, or after ten minutes. */
   hospitals_trying: Array<HospitalTrying>;
   /** Most dangerous first, for those who may ask for `incidents`. A local room contributes its 16 most urgent waiting exams and changes of side. */
-  outstanding?: Array<Outstanding>;
+  outstanding: Array<Outstanding>;
   /** What ends soon or has ended. Users who do not run the service get only their own. */
-  expiries?: Array<Expiry>;
+  expiries: Array<Expiry>;
   now: Timestamp;
   request_warnings?: RequestWarnings;
 };
@@ -3979,7 +3974,7 @@ export type CentreStatus = {
   /** It has all closed exams. */
   archive_complete: boolean;
   /** The last `erasure_index` that it has removed from its files. */
-  erased_index?: LogIndex;
+  erased_index: LogIndex;
   /** Its disk is full. */
   intake_stopped: boolean;
   /** Its release and commit, such as `0.1.0+ae0fd97`. */
@@ -3999,12 +3994,12 @@ export type CentreStatus = {
   /** Why a centre is out of service; empty if it is in service. */
   service_problem: "" | "no_leader" | "not_committing" | "unreachable" | "not_founded" | "quarantined" | "halted" | "disk_stalled";
   /** The centre that relays between it and the leader. */
-  via?: string;
+  via: string;
   /** Of the entry at `halted_at`. */
   halted_hash?: string;
   /** The reason. */
   quarantine: string;
-  /** Of another centre, unless that is silent or runs an earlier release. */
+  /** Of another centre, unless that is silent. */
   local_room?: LocalRoom;
 };
 
@@ -4138,3 +4133,226 @@ export type Study = {
     sealed: PatientPayload;
   }>;
 };
+
+/** The reply of each route, by method and path. */
+export type Routes = {
+  GET: {
+    "keys": KeyList;
+    "expiries": ExpiryList;
+    "feeds": FeedList;
+    "capacity": {
+      state: "computing" | "ready";
+      study?: CapacityStudy;
+      request_warnings?: RequestWarnings;
+    };
+    "capacity/forecast": CapacityForecast;
+    "drafts": DraftList;
+    "drafts/{name}": Draft;
+    "reader": ReaderState;
+    "exams/{name}": Exam;
+    "exams/{name}/details": ReadingDetails;
+    "exams": ExamList;
+    "why/{name}": Why;
+    "studies": StudyList;
+    "local": LocalRoom;
+    "federation": FederationState;
+    "problems": ProblemList;
+    "statistics": StatisticsReply;
+    "phrases": StoredPhrases;
+    "openapi.json": { [key: string]: unknown };
+    "me": Me;
+    "seen": SeenMarks;
+    "directory": Directory;
+    "labels": Labels;
+    "key-expiry": KeyExpiry;
+    "exams/{name}/report.pdf": File;
+    "stored-reports": StoredExams;
+    "critical-results": CriticalResults;
+    "due-alerts": DueAlerts;
+    "hospital-alerts": HospitalAlerts;
+    "readers": ReaderList;
+    "roster": Roster;
+    "incidents": Incidents;
+    "kept": KeptReports;
+    "service-report": ServiceReport;
+    "service-report.xlsx": File;
+    "status": Status;
+    "figures": Figures;
+    "exports/{name}": File;
+  };
+  POST: {
+    "keys/confirm": CommandReply;
+    "keys/reset-second-factor": AccountChange;
+    "keys/invite": Invitation;
+    "keys/revoke": CommandReply;
+    "expiries/extend": CommandReply;
+    "audit": AuditPage;
+    "exams/{name}/read-back": ReadBack;
+    "local/confirm": LocalRoom;
+    "local/return": LocalRoom;
+    "login": {
+      code: "ok";
+      login?: LoginSecret;
+      request_warnings?: RequestWarnings;
+    };
+    "renew": {
+      code: "ok";
+      login: LoginSecret;
+      request_warnings?: RequestWarnings;
+    };
+    "renew/finish": {
+      code: "ok";
+      login?: LoginSecret;
+      ticket?: Ticket;
+      request_warnings?: RequestWarnings;
+    };
+    "resume": Resumed;
+    "second-factor": Done;
+    "oidc/begin": {
+      code: "ok";
+      url: string;
+      request_warnings?: RequestWarnings;
+    };
+    "oidc/finish": Done;
+    "enrol": Enrolment;
+    "reset": Enrolment;
+    "password": AccountChange;
+    "totp": TotpSecret;
+    "totp/confirm": RecoveryCodes;
+    "recovery-codes": RecoveryCodes;
+    "lock": Done;
+    "unlock": Done;
+    "logout": {
+      code: "ok";
+      /** Where the browser ends its session at the identity provider. */
+      url?: string;
+      request_warnings?: RequestWarnings;
+    };
+    "seen": Done;
+    "requests": CommandReply;
+    "requests/{name}": CommandReply;
+    "birth-date": BirthDate;
+    "search": SearchResults;
+    "reason": {
+      request_warnings?: RequestWarnings;
+    };
+    "imports/preview": ImportPreview;
+    "imports/apply": CommandReply;
+    "commands/submit": CommandReply;
+    "commands/amend": CommandReply;
+    "commands/cancel": CommandReply;
+    "commands/claim": CommandReply;
+    "commands/release_claim": CommandReply;
+    "commands/ask_info": CommandReply;
+    "commands/provide_info": CommandReply;
+    "commands/accept": CommandReply;
+    "commands/refuse": CommandReply;
+    "commands/acquisition_started": CommandReply;
+    "commands/images_progress": CommandReply;
+    "commands/acquisition_complete": CommandReply;
+    "commands/set_reader": CommandReply;
+    "commands/accept_offer": CommandReply;
+    "commands/decline_offer": CommandReply;
+    "commands/release": CommandReply;
+    "commands/preliminary": CommandReply | Refusal;
+    "commands/sign": CommandReply | Refusal;
+    "commands/settle_late": CommandReply;
+    "commands/set_level": CommandReply;
+    "commands/apply_directory": CommandReply;
+    "commands/change_site": CommandReply;
+    "commands/revise_protocol": CommandReply;
+    "commands/ack_protocol": CommandReply;
+    "commands/set_urgency": CommandReply;
+    "commands/hold": CommandReply;
+    "commands/resume": CommandReply;
+    "commands/suspend": CommandReply;
+    "commands/want_images": CommandReply;
+    "commands/take_over": CommandReply;
+    "commands/direct": CommandReply;
+    "commands/pin": CommandReply;
+    "commands/answer_cancel": CommandReply;
+    "commands/tell_result": CommandReply;
+    "commands/revise_report": CommandReply | Refusal;
+    "commands/ack_critical": CommandReply;
+    "commands/close_task": CommandReply;
+    "commands/link_order": CommandReply;
+    "commands/ask_read": CommandReply;
+    "commands/take_duty": CommandReply;
+    "commands/offer_duty": CommandReply;
+    "commands/hand_over": CommandReply;
+    "commands/add_finding": CommandReply;
+    "commands/set_site": CommandReply;
+    "commands/set_away": CommandReply;
+    "commands/set_shift": CommandReply;
+    "commands/bypass": CommandReply;
+    "commands/reopen": CommandReply;
+    "commands/rotate_key": CommandReply;
+    "commands/ack_change": CommandReply;
+    "commands/resend_report": CommandReply;
+    "commands/change_key": CommandReply;
+    "commands/move_site": CommandReply;
+    "commands/forget": CommandReply;
+    "commands/store_account": CommandReply;
+    "commands/post_message": CommandReply;
+    "commands/read_messages": CommandReply;
+    "commands/note_study": CommandReply;
+    "commands/settle_study": CommandReply;
+    "commands/note_finding": CommandReply;
+    "commands/read_here": CommandReply;
+    "commands/publish_roster": CommandReply;
+    "commands/set_objection": CommandReply;
+    "commands/clear_refused_orders": CommandReply;
+    "commands/retire_person": CommandReply;
+    "commands/confirm_resend": CommandReply;
+    "commands/accept_invitation": CommandReply;
+    "commands/record_dose": CommandReply;
+    "commands/ack_report": CommandReply;
+    "commands/ack_instructions": CommandReply;
+    "commands/record_call": CommandReply;
+    "commands/defer_wait": CommandReply;
+    "commands/confirm_report": CommandReply;
+  };
+  PUT: {
+    "drafts/{name}": DraftChange;
+    "phrases": StoredPhrases;
+  };
+  DELETE: {
+    "drafts/{name}": DraftChange;
+    "reader": CommandReply;
+  };
+};
+
+/** `GROUP_NAME` for each label of `GET labels`. */
+export type CatalogueKey =
+  | `action_${"claim" | "provide_info" | "ack_critical" | "resume" | "grant_cancel" | "refuse_cancel" | "set_urgency" | "revise_protocol" | "ack_change" | "ack_protocol" | "acquisition_started" | "acquisition_complete" | "acquisition_partial" | "same_patient" | "confirm_report" | "record_call" | "ack_instructions" | "defer_wait" | "hold" | "tell_result" | "ask_read" | "keep" | "give" | "cancel" | "ask_cancel" | "direct" | "take_over" | "duty_grant_cancel" | "duty_refuse_cancel" | "bypass" | "pin" | "unpin" | "duty_keep" | "duty_ask_read" | "resend_report" | "reopen" | "duty_cancel" | "hospital_set_urgency" | "record_dose" | "hospital_ask_read" | "hospital_give" | "hospital_cancel" | "hospital_ask_cancel" | "reader_ask_read" | "want_images" | "release" | "suspend" | "reader_grant_cancel" | "reader_refuse_cancel"}`
+  | `age_${"adult" | "child" | "infant"}`
+  | `check_${"title" | "allergy" | "renal" | "implant" | "pregnancy" | "no" | "yes" | "disputed" | "unknown" | "outdated" | "new_text" | "no_text"}`
+  | `code_${"critical_analyte" | "call_cancelled" | "call_started" | "call_scanned" | "missed" | "nobody free" | "declined" | "free" | "handed over" | "deputy" | "succession" | "timeout" | "connection" | "session" | "site" | "directed" | "signed" | "away" | "stored_cancel" | "stored_side" | "stored_order" | "stored_patient" | "stored_copied" | "stored_signed" | "misses_change" | "outdated_by" | "dropped_passages" | "written_for" | "images_read" | "joined" | "sign_again" | "supervised" | "announced" | "resumed" | "parent" | "unanswered" | "moved" | "read"}`
+  | `concern_${"side" | "procedure" | "modality" | "region" | "injection" | "patient" | "hazard" | "cancellation" | "urgency" | "question" | "status" | "contact" | "other" | "set_aside"}`
+  | `context_${"identity" | "begun" | "cancelled" | "incomplete" | "cut" | "document" | "changed" | "unapplied" | "status" | "stay" | "hold" | "outdated" | "wanted" | "allergy" | "pregnancy" | "implant" | "creatinine" | "precaution" | "question" | "answer" | "procedure" | "history" | "diagnosis" | "instruction" | "observation" | "note" | "weight" | "height" | "product" | "device" | "viewer" | "region" | "side" | "performed" | "urgency" | "other"}`
+  | `delivery_${"pending" | "acked" | "failed" | "retrying" | "report" | "ending" | "preliminary" | "protocol" | "not_cancelled" | "chart_withdrawal" | "recall"}`
+  | `effect_${"regulator_provide_info" | "regulator_grant_cancel" | "regulator_refuse_cancel" | "regulator_revise_protocol" | "regulator_ack_change" | "regulator_acquisition_complete" | "regulator_acquisition_partial" | "regulator_same_patient" | "regulator_confirm_report" | "regulator_keep" | "regulator_give" | "regulator_cancel" | "regulator_ask_cancel" | "duty_resume" | "duty_take_over" | "duty_grant_cancel" | "duty_refuse_cancel" | "duty_bypass" | "duty_set_urgency" | "duty_pin" | "duty_unpin" | "duty_hold" | "duty_keep" | "duty_give" | "duty_tell_result" | "duty_ask_read" | "duty_resend_report" | "duty_confirm_report" | "duty_reopen" | "duty_cancel" | "hospital_set_urgency" | "hospital_ask_read" | "hospital_give" | "hospital_cancel" | "hospital_ask_cancel" | "hospital_set_urgency_p2" | "hospital_set_urgency_p1" | "hospital_set_urgency_p0" | "reader_ask_read" | "reader_want_images" | "reader_release" | "reader_confirm_report"}`
+  | `event_${Exclude<EventKind, "">}`
+  | `field_${"reason" | "text" | "to" | "question" | "purpose" | "skill" | "reader" | "images" | "instructions" | "wait" | "minutes" | "urgency" | "region" | "protocol" | "regulator_same_patient_reason" | "regulator_give_reason" | "duty_give_reason" | "duty_tell_result_text" | "duty_ask_read_purpose" | "hospital_set_urgency_reason" | "hospital_give_reason" | "reader_tell_result_text"}`
+  | `filter_${"eligible" | "modality" | "skill" | "age" | "group" | "site_unreachable" | "not_free" | "excluded" | "privileges" | "reserved" | "roster" | "shift_end"}`
+  | `flag_${"modality_unknown" | "identity_provisional" | "bad_charset" | "no_agreement" | "exceptional" | "in_progress" | "partial" | "reused_number" | "amended" | "late_report" | "undelivered" | "asked_stat" | "vital_procedure" | "vital_question" | "urgency_mapped" | "phoned" | "pinned" | "critical" | "cancel_asked" | "unauthorised_modality" | "over_quota" | "overflow" | "instead_of_ultrasound" | "bypassed" | "announced" | "other_patient" | "urgency_lowered" | "unacked_change" | "local" | "goes_preliminary" | "claimed_locally" | "moved" | "reader_regulated" | "read_twice"}`
+  | `instruction_${"protocol" | "hold" | "resume" | "question" | "message" | "more_images" | "cancellation" | "second_opinion" | "finding" | "report" | "correction" | "withdrawal"}`
+  | `link_${"certificate_expired" | "certificate_ending" | "certificate_refused" | "own_certificate_refused" | "tls_failed" | "address_refused" | "bad_framing" | "not_accepted" | "unreachable" | "unanswered" | "refusing" | "silent"}`
+  | `modality_${"CT" | "MR" | "CR" | "DX" | "US" | "XA" | "NM" | "PT" | "MG" | "OT"}`
+  | `mode_${"off" | "free" | "away" | "rest"}`
+  | `progress_${"REQUESTED" | "IN_REGULATION" | "NEEDS_INFO" | "PROTOCOLLED" | "ACQUIRING" | "READY" | "OFFERED" | "READING" | "PRELIMINARY" | "VALIDATED" | "DELIVERED" | "CLOSED" | "REFUSED" | "CANCELLED" | "HELD" | "SUSPENDED"}`
+  | `purpose_${"opinion" | "recourse" | "second_opinion" | "supervision" | "region" | "replacement"}`
+  | `receipt_${"pending" | "feed" | "opened" | "acknowledged" | "phoned"}`
+  | `region_${"head" | "neck" | "chest" | "abdomen_pelvis" | "spine" | "limb" | "whole_body"}`
+  | `report_${"preliminary" | "final" | "late" | "held" | "held_addendum" | "held_correction" | "sent_preliminary" | "final_pending" | "late_preliminary" | "late_final" | "late_unsure" | "replaced_preliminary" | "replaced_final" | "addendum" | "correction" | "withdrawal"}`
+  | `role_${"requester" | "technologist" | "regulator" | "assistant" | "reader" | "duty_head" | "site_lead" | "support" | "observer" | "gateway" | "administrator" | "node" | "agency" | "auditor" | "board"}`
+  | `service_${"no_leader" | "not_committing" | "unreachable" | "not_founded" | "quarantined" | "halted" | "disk_stalled"}`
+  | `shift_${"present" | "absent" | "to come"}`
+  | `side_${"left" | "right" | "both"}`
+  | `skill_${"general" | "neuro" | "chest" | "body" | "msk" | "paediatric"}`
+  | `state_${"REQUESTED" | "IN_REGULATION" | "NEEDS_INFO" | "PROTOCOLLED" | "ACQUIRING" | "READY" | "OFFERED" | "READING" | "PRELIMINARY" | "VALIDATED" | "DELIVERED" | "CLOSED" | "REFUSED" | "CANCELLED" | "HELD" | "SUSPENDED"}`
+  | `study_${"growing" | "quiet" | "gone" | "unrequested" | "doubt" | "offered" | "other_date" | "other_modality" | "unknown_hospital" | "possible_patient" | "shared" | "dismissed" | "closed" | "result"}`
+  | `task_${"call_technologist" | "find_patient" | "call_reader" | "critical_result" | "undelivered" | "call_hospital" | "images_after_report" | "new_report" | "hand_over" | "identity" | "review_change" | "ack_change" | "urgency_asked" | "phone_hospital" | "settle_late" | "study_identity" | "study_offered" | "study_gone" | "unread_message" | "phone_preliminary" | "review_local" | "local_conflict" | "refused_message" | "order_awaited" | "phoned_before" | "stale_exam" | "unapproved_scan" | "unsent_revision" | "wrong_chart" | "ai_result" | "unread_answer" | "unconfirmed_side" | "images_stalled" | "cancel_asked"}`
+  | `urgency_${"p0" | "p1" | "p2" | "p3"}`
+  | `verdict_${"positive" | "patient" | "exam" | "negative" | "doubt" | "unknown"}`
+  | `wait_${"order" | "regulator" | "protocol" | "answer" | "scan" | "images" | "more_images" | "hold" | "transfer" | "reader" | "report" | "final_report" | "colleague" | "delivery" | "filing" | "revision" | "instruction" | "message" | "cancellation" | "late_report"}`;

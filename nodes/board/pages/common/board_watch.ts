@@ -92,7 +92,7 @@ async function moveToBest() {
     };
     try {
       return await moveTo(board, isStillBest);
-    } catch (error) {
+    } catch {
       found.delete(board);
     }
   }

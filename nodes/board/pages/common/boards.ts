@@ -5,6 +5,7 @@
 
 import {language, withStateLabels} from './labels';
 import {hospitalRoles} from './roles';
+import type {Method, Path, Reply} from './routes';
 import {Signal} from './signal';
 import type {Json, Me} from './types';
 
@@ -107,7 +108,7 @@ export function lockHere() {
 
 interface Sending {
   body?: object;
-  method?: string;
+  method?: Method;
   person?: string;
   signal?: AbortSignal;
   /** Of another login than the page's. */
@@ -137,7 +138,7 @@ export async function send({url}: Board, path: string, sending: Sending): Promis
     const name = /filename="(.*?)"/.exec(answer.headers.get('Content-Disposition') ?? '')?.[1];
     if (name) return await answer.blob().then((blob) => new File([blob], name, {type: blob.type}));
     json = await answer.json();
-  } catch (error) {
+  } catch {
     throw new Refused('unreachable', '');
   }
   if (!answer.ok) throw new Refused(json.code, withStateLabels(json.text ?? ''), json);
@@ -174,7 +175,7 @@ const ignoreAllBut = (code: string) => (error: Refused) => {
 };
 
 /** Resumes the login if the board does not know it. Without a signal, a move aborts the request. */
-export async function request<T>(board: Board, path: string, wanted: Sending): Promise<T> {
+export async function request(board: Board, path: string, wanted: Sending): Promise<unknown> {
   const sending = {...wanted, signal: wanted.signal ?? untilMove.signal};
   const attempt = async () => {
     if (board.url && !secrets.has(board.url)) await resume(board);
@@ -194,7 +195,7 @@ export async function request<T>(board: Board, path: string, wanted: Sending): P
     }
     const reply = await send(board, path, sending);
     if (path === 'unlock') localStorage.removeItem(pendingRequestKey);
-    return reply as T;
+    return reply;
   };
   return attempt().catch((error) => {
     // A board without the page's socket sees no activity, and learns of it from the ticket.
@@ -205,8 +206,15 @@ export async function request<T>(board: Board, path: string, wanted: Sending): P
 }
 
 /** Asks any board, without moving the page. Rejects with `Refused`. */
-export function callAt<T = Json>(board: Board, path: string, body?: object, method?: string) {
-  return request<T>(board, path, {body, method, person: place.person, signal: timeout(callTimeoutMs)});
+export function callAt<P extends string>(board: Board, path: Path<'GET', P>): Promise<Reply<'GET', P>>;
+export function callAt<P extends string, M extends Method = 'POST'>(
+  board: Board,
+  path: Path<M, P>,
+  body: object | undefined,
+  method?: M,
+): Promise<Reply<M, P>>;
+export function callAt(board: Board, path: string, body?: object, method?: Method) {
+  return request(board, path, {body, method, person: place.person, signal: timeout(callTimeoutMs)});
 }
 
 /** Repeats a lock or logout at the other boards that have the login: a cut would keep it from them. */

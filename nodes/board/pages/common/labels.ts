@@ -3,13 +3,43 @@
 // - each screen, which adds its own with addTexts();
 // - the board's catalogue of protocol names (states, tasks, regions...), which the consoles share.
 //   loadCatalogue() adds it under keys such as `state_READY`. No page may define those.
+//
+// The type checker knows every key, so a misspelt or deleted one does not compile.
 
+import type {CatalogueKey} from './api_types';
 import type {Catalogue} from './types';
 
 /** French, English */
 type Label = [string, string];
 
-export const labelTable: {[key: string]: Label} = {
+export const labelTable: {[key: string]: Label} = {};
+
+type OwnTexts<K extends string> = {[Key in K]: Key extends CatalogueKey ? never : Label};
+
+/** Adds the texts of one screen. Make `Texts` extend the result, as below. */
+export function addTexts<K extends string>(more: OwnTexts<K>): OwnTexts<K> {
+  Object.assign(labelTable, more);
+  return more;
+}
+
+export type LabelKey = keyof Texts | CatalogueKey;
+
+/** The API's enumerations have the empty name for "none", whose text is empty. */
+type Pattern<K extends string> = K extends `${string}_` ? `${K}${string}` : K;
+
+/**
+ * `K`, if it has a text. A template with an open end, such as `role_${string}`, must match some key: that is for
+ * names that the API types as strings.
+ */
+type Known<K extends string> = K extends LabelKey
+  ? K
+  : string extends K
+    ? never
+    : [Extract<LabelKey, Pattern<K>>] extends [never]
+      ? never
+      : K;
+
+const texts = addTexts({
   // The connection.
   link_ok: ['liaison ok', 'connected'],
   link_lost: ['LIAISON PERDUE : ce qui s’affiche a {0}', 'CONNECTION LOST: the display is {0} old'],
@@ -144,11 +174,9 @@ export const labelTable: {[key: string]: Label} = {
   days: ['{0} j', '{0} d'],
   months: ['{0} mois', '{0} months'],
   identity_validated: ['identité validée', 'validated identity'],
-};
-
-/** Adds the texts of one screen. */
-export function addTexts(more: {[key: string]: Label}) {
-  Object.assign(labelTable, more);
+});
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
 }
 
 let catalogue: Catalogue = {};
@@ -207,14 +235,14 @@ export function reloadInOtherLanguage() {
 }
 
 /** @param about fills {0}, {1}... */
-export function tr(key: string, ...about: (string | number)[]) {
+export function tr<K extends string>(key: Known<K>, ...about: (string | number)[]) {
   const translations = labelTable[key];
   if (!translations) return key.replace(/^[a-z]+_/, '').replace(/_/g, ' ');
   return translations[language() === 'en' ? 1 : 0].replace(/\{(\d)\}/g, (_, i) => String(about[Number(i)]));
 }
 
 /** Whether the key has a text. */
-export function hasText(key: string) {
+export function hasText(key: string): key is LabelKey {
   return key in labelTable;
 }
 
@@ -222,14 +250,15 @@ export function hasText(key: string) {
  * A word with a number, which fills {0}. The singular is the word `KEY_one`.
  * @param about fills {1}...
  */
-export function trCount(key: string, count: number, ...about: (string | number)[]) {
+export function trCount<K extends string>(key: Known<K>, count: number, ...about: (string | number)[]) {
   const isOne = count === 1 || (count === 0 && language() === 'fr');
-  return tr(isOne && hasText(key + '_one') ? key + '_one' : key, count, ...about);
+  const singular = key + '_one';
+  return isOne && hasText(singular) ? tr(singular, count, ...about) : tr<K>(key, count, ...about);
 }
 
 /** @param code as in DICOM: "CT" */
 export function modalityText(code: string | undefined) {
-  return hasText('modality_' + code) ? tr('modality_' + code) : code || '';
+  return hasText('modality_' + code) ? tr(`modality_${code}`) : code || '';
 }
 
 const displayNames = new Map<string, string>();
@@ -260,12 +289,12 @@ export function placeOptions(places: {name: string}[] = []) {
 
 /** The name of an event, or of an item of an exam's timeline or notes. */
 export function eventLabel(event: {kind?: string; event?: string}) {
-  return tr('event_' + (event.kind || event.event));
+  return tr(`event_${event.kind || event.event}`);
 }
 
 /** A refusal names an exam's state as the protocol does, such as DELIVERED. */
 export function withStateLabels(text: string) {
   return text.replace(/\b[A-Z][A-Z_]{3,}\b/g, (name) =>
-    hasText('state_' + name) ? tr('state_' + name) : name,
+    hasText('state_' + name) ? tr(`state_${name}`) : name,
   );
 }

@@ -19,8 +19,9 @@ import {
 } from './boards';
 import {isPastEnd, isPastLock, onActivity, postponeLock, resetLoginClock, setLoginClock} from './login_clock';
 import {outcomeOf} from './outcome';
+import type {CommandName, Method, Path, Reply} from './routes';
 import {Signal} from './signal';
-import type {Exam, Json, LinkState, Message} from './types';
+import type {Json, LinkState, Message} from './types';
 
 const beatEvery = 2000;
 const silence = 4500; // after this long without a reply, the connection counts as lost
@@ -65,14 +66,14 @@ export function personalKey(name: string) {
   return `${name}.${login.person}`;
 }
 
-/** Whether the user wrote this text. An older node does not say, and its reports have one author. */
-export function isOwnText({author_id}: {author_id?: number}) {
-  return !author_id || String(author_id) === login.person;
+/** Whether the user wrote this text. */
+export function isOwnText({author_id}: {author_id: number}) {
+  return String(author_id) === login.person;
 }
 
 /** A path for call(), which sends the stated reason in a header, because proxies log URLs. */
-export function withReason(path: string, reason?: string) {
-  return reason ? `${path}#${encodeURIComponent(reason)}` : path;
+export function withReason<P extends string>(path: P, reason?: string) {
+  return reason ? (`${path}#${encodeURIComponent(reason)}` as const) : path;
 }
 
 /** The room executes such a command once, however often it is sent. */
@@ -108,12 +109,14 @@ function isUnanswered(code: string, isRepeat: boolean) {
  * @param body makes it a POST
  * @param person empty: the person who is logged in
  */
-export async function call<T = Json>(
-  path: string,
-  body?: object,
-  method?: string,
-  person: string = login.person,
-): Promise<T> {
+export function call<P extends string>(path: Path<'GET', P>): Promise<Reply<'GET', P>>;
+export function call<P extends string, M extends Method = 'POST'>(
+  path: Path<M, P>,
+  body: object | undefined,
+  method?: M,
+  person?: string,
+): Promise<Reply<M, P>>;
+export async function call(path: string, body?: object, method?: Method, person = login.person) {
   const end = performance.now() + repeatMs;
   const isCommand = hasId(path, body);
   const release = holdBoard();
@@ -122,7 +125,7 @@ export async function call<T = Json>(
       const [sentIn, board] = [login, currentBoard()];
       try {
         const signal = isCommand ? timeoutOrMove(attemptMs) : undefined;
-        return await request<T>(board, path, {body, method, person, signal});
+        return await request(board, path, {body, method, person, signal});
       } catch (error) {
         const {code} = error as Refused;
         // Without a person the request is part of a login, and its caller handles the refusal.
@@ -152,9 +155,8 @@ function noteRefusal({code, body}: Refused) {
   if (code === 'locked') changeAccess(code);
 }
 
-/** @param name of the command, as in /api/v1/openapi.json */
-export function command(name: string, role: string, fields: object) {
-  const read = (exam: string) => call<Exam>(`exams/${exam}?role=${role}`);
+export function command(name: CommandName, role: string, fields: object) {
+  const read = (exam: string) => call(`exams/${exam}?role=${role}`);
   return outcomeOf(name, fields, call(`commands/${name}?role=${role}`, fields), read);
 }
 

@@ -32,7 +32,7 @@ export async function mark(keys: string[]) {
 
 /** @returns whether the board answered */
 export async function loadMarks() {
-  const reply = await call<{marks: string[]}>('seen').catch(() => null);
+  const reply = await call('seen').catch(() => null);
   reply?.marks.forEach((one) => marks.add(one));
   return !!reply;
 }

@@ -9,7 +9,7 @@ import {addTexts, tr} from './labels';
 import {patientName} from './patient';
 import type {Exam, Json} from './types';
 
-addTexts({
+const texts = addTexts({
   outcome_unconfirmed: [
     'Sans réponse : cette action n’est pas confirmée. État de l’examen de {0} : {1}. Si c’est urgent, téléphonez.',
     'No answer: this action is not confirmed. State of the exam of {0}: {1}. If it is urgent, phone.',
@@ -19,6 +19,9 @@ addTexts({
     'No answer: this action may have been recorded. Check when the connection is back. If it is urgent, phone.',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 export const unansweredCodes = ['unreachable', 'on_its_way', 'timeout'];
 /** The page's clock follows the board's, and timestamps are rounded. */
@@ -88,7 +91,7 @@ export class Unconfirmed extends Refused {
     super(
       code,
       exam
-        ? tr('outcome_unconfirmed', patientName(exam.sealed) || exam.exam, tr('state_' + exam.state))
+        ? tr('outcome_unconfirmed', patientName(exam.sealed) || exam.exam, tr(`state_${exam.state}`))
         : tr('outcome_unknown'),
     );
   }

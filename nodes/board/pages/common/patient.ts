@@ -26,7 +26,7 @@ const birthDatePattern = /^((?:18|19|20)\d\d)(?:(0[1-9]|1[0-2])(?:([0-2]\d|3[01]
 export function patientAge(sealed: Sealed | undefined) {
   const who = (sealed && sealed.patient) || {};
   const date = birthDatePattern.exec(who.birth_date || '');
-  const sex = who.sex && hasText('sex_' + who.sex) ? tr('sex_' + who.sex) : who.sex || '';
+  const sex = who.sex && hasText('sex_' + who.sex) ? tr(`sex_${who.sex}`) : who.sex || '';
   if (!date) return [sex, who.birth_date].filter(Boolean).join(' · ');
   const now = new Date();
   const months =

@@ -5,6 +5,7 @@ import {useCallback, useEffect, useRef, useState} from 'react';
 import type {CentreService} from './api_types';
 import {setPlaceNames} from './labels';
 import {call, Link, type Refused, withReason} from './link';
+import type {Path, Reply} from './routes';
 import type {Directory, Event, Exam, Json, Message} from './types';
 
 /** Renders the component again at this interval. */
@@ -51,12 +52,12 @@ export function useMessages(link: Link, onMessage: (message: Message) => void) {
  * @returns the reply, or null until it arrives; a function that repeats the query; and the newest
  *   refusal, if repeating would not help
  */
-export function useReply<T = Json>(
+export function useReply<P extends string>(
   link: Link,
-  path: string,
+  path: Path<'GET', P> | '',
   concerns?: (event: Event) => boolean,
-): [T | null, () => void, Refused | null] {
-  const [reply, setReply] = useState<{path: string; json: T} | null>(null);
+): [Reply<'GET', P> | null, () => void, Refused | null] {
+  const [reply, setReply] = useState<{path: string; json: unknown} | null>(null);
   const [refusal, setRefusal] = useState<{path: string; error: Refused} | null>(null);
   const work = useRef({timer: 0, last: 0, asked: 0, shown: 0, path, isPending: false, isOutdated: false});
   work.current.path = path;
@@ -77,7 +78,7 @@ export function useReply<T = Json>(
       const tookMs = performance.now() - work.current.last;
       if (work.current.isOutdated) schedule(Math.min(tookMs, slowPauseMaxMs));
     };
-    call<T>(wanted).then(
+    call<P>(wanted).then(
       (json) => {
         finish();
         if (work.current.path !== wanted || number < work.current.shown) return;
@@ -123,7 +124,7 @@ export function useReply<T = Json>(
     if (message.op === 'events' && message.events.some(concerns || (() => true))) soon();
   });
   return [
-    reply && reply.path === path ? reply.json : null,
+    reply && reply.path === path ? (reply.json as Reply<'GET', P>) : null,
     soon,
     refusal && refusal.path === path ? refusal.error : null,
   ];
@@ -150,7 +151,7 @@ export function useExam(
   reason?: string,
 ): [Exam | null, () => void, Refused | null] {
   const path = number && withReason(`exams/${number}?role=${link.role}`, reason);
-  return useReply<Exam>(link, path, (event) => event.exam === number);
+  return useReply(link, path, (event) => event.exam === number);
 }
 
 let directoryRequest: Promise<Directory> | null = null;
@@ -158,7 +159,7 @@ let directory: Directory | null = null;
 
 /** Fetches the directory once, and gives its display names to placeName(). */
 export function loadDirectory() {
-  directoryRequest ??= call<Directory>('directory?of=screens').then(
+  directoryRequest ??= call('directory?of=screens').then(
     (loaded) => {
       directory = loaded;
       setPlaceNames([...directory.sites, ...directory.establishments]);

@@ -87,7 +87,7 @@ export function Dialog(props: {
     const before = document.activeElement as HTMLElement | null;
     const dialog = box.current as HTMLDialogElement;
     dialog.showModal();
-    const first = dialog.querySelector('[data-first]') as HTMLElement | null;
+    const first = dialog.querySelector<HTMLElement>('[data-first]');
     if (first) first.focus({preventScroll: true});
     (dialog.querySelector('.dialog-body') as Element).scrollTop = 0;
     // React runs the effects of nested dialogs first, and they belong on top.

@@ -12,7 +12,7 @@ import {Icon} from './icons';
 import {Empty} from './layout';
 import {Named} from './named';
 
-addTexts({
+const texts = addTexts({
   notices: ['Notifications', 'Notices'],
   notices_unread: ['Notifications : {0} non lues', 'Notices: {0} unread'],
   notices_unread_one: ['Notifications : {0} non lue', 'Notices: {0} unread'],
@@ -22,6 +22,9 @@ addTexts({
   notices_dismiss: ['Marquer comme lu', 'Mark as read'],
   notices_dismiss_all: ['Tout marquer comme lu', 'Mark all as read'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 /** Each row loads its patient's name. */
 const rowsStep = 20;

@@ -15,7 +15,8 @@ export interface Stored {
 }
 export type Listed = Stored & {exam: string; kind: string};
 
-export const draftPath = (exam: string, kind: string) => `drafts/${encodeURIComponent(exam)}?kind=${kind}`;
+export const draftPath = (exam: string, kind: string) =>
+  `drafts/${encodeURIComponent(exam)}?kind=${kind}` as const;
 /** Another board has taken this copy over. An edit, or a return to this board, changes the key. */
 export const copyKey = (site: string, {content, revision}: Stored) =>
   `left ${site} ${content?.carried} ${content?.report ?? revision}`;
@@ -30,11 +31,11 @@ export const boardKey = (site: string) => `drafts at ${site}`;
 
 /** Deletes a board's obsolete copies, by default the current board's. @returns its other drafts */
 export async function sweep(site: string, board?: Board) {
-  const ask = (path: string, method?: string) =>
-    board ? callAt(board, path, undefined, method) : call(path, undefined, method);
-  const all: Listed[] = (await ask('drafts?kind=all')).drafts;
+  const all: Listed[] = (await (board ? callAt(board, 'drafts?kind=all') : call('drafts?kind=all'))).drafts;
   const obsolete = all.filter((one) => isMarked(copyKey(site, one)));
-  for (const {exam, kind, revision} of obsolete)
-    await ask(`${draftPath(exam, kind)}&revision=${revision}`, 'DELETE');
+  for (const {exam, kind, revision} of obsolete) {
+    const path = `${draftPath(exam, kind)}&revision=${revision}` as const;
+    await (board ? callAt(board, path, undefined, 'DELETE') : call(path, undefined, 'DELETE'));
+  }
   return all.filter((one) => !obsolete.includes(one));
 }

@@ -62,7 +62,7 @@ async function stash(slot: string, entry: object, storage = localStorage): Promi
   try {
     storage.setItem(slot, toHex(iv) + toHex(ciphertext));
     return true;
-  } catch (error) {
+  } catch {
     return false; // the storage is full
   }
 }
@@ -159,7 +159,7 @@ export function whileSigning<T>(exam: string, signature: Promise<T>) {
 type Stashed = {exam: string; purpose: string; site: string; revision: number; content: Content};
 
 export class Draft {
-  readonly path: string;
+  readonly path: ReturnType<typeof draftPath>;
   readonly slot = `${prefix()}${page}.${drafts.size}`;
   readonly changed = new Signal();
   content: Content | null = null;
@@ -267,7 +267,7 @@ export class Draft {
   }
 
   async load() {
-    const found = await call<Stored>(this.path);
+    const found = await call(this.path);
     if (!this.isSaved() || found.revision === this.revision) return;
     if (!found.content) collected.clear(); // a page at another board may have taken it
     if (this.content) {
@@ -415,7 +415,7 @@ const collected = new Set<string>();
 async function refresh() {
   if (!canMove() || !isOpen) return;
   await arrive();
-  const {drafts: all} = await call<{drafts: Listed[]}>('drafts?kind=all');
+  const {drafts: all} = await call('drafts?kind=all');
   const revisions = new Map(all.map((one) => [listedDraft(one), one.revision]));
   const isOutdated = (one: Draft) =>
     one.site !== currentBoard().site || one.revision !== (revisions.get(one) ?? 0);

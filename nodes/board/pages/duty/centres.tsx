@@ -14,7 +14,7 @@ import {byAvailability, hasExam, leavesSoon, presentShift} from './readers';
 import {centreOf, mayManage} from './situation';
 import {openAsk, type DutyView, type ViewProps} from './view';
 
-addTexts({
+const texts = addTexts({
   duty_readers: ['Lecteurs', 'Readers'],
   duty_counts: ['{0} en lecture · {1} · {2} · {3} au repos', '{0} reading · {1} · {2} · {3} resting'],
   duty_away: ['{0} absents', '{0} away'],
@@ -48,6 +48,9 @@ addTexts({
   duty_closed_one: ['{0} poste fermé', '{0} workstation closed'],
   duty_relayed: ['relayé par {0}', 'relayed through {0}'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 /** Minutes of work after which readers make more errors. */
 const longWorkMinutes = 480;
@@ -81,7 +84,7 @@ function Centre({view, site, hasReaders}: ViewProps & {site: CentreStatus; hasRe
       <div className="duty-line">
         <h3 className={'duty-dot tone-' + tone}>{placeName(site.site)}</h3>
         {!site.in_service && (
-          <b className="bad">{`${tr('link_down')} · ${tr('service_' + site.service_problem)}`}</b>
+          <b className="bad">{`${tr('link_down')} · ${tr(`service_${site.service_problem}`)}`}</b>
         )}
         {site.in_service && site.via && <Badge tone="warn">{tr('duty_relayed', placeName(site.via))}</Badge>}
         {site.closed_posts > 0 && <Badge tone="warn">{trCount('duty_closed', site.closed_posts)}</Badge>}
@@ -122,7 +125,7 @@ function ReaderLine({view, reader}: ViewProps & {reader: ReaderRow}) {
         <Button label={tr('duty_set_away')} kind="quiet" isSmall onClick={() => openAway(view, reader)} />
       )}
       <Badge tone={hasExam(reader) ? 'info' : reader.state === 'free' && view.isLive ? 'good' : 'neutral'}>
-        {tr((hasExam(reader) ? 'duty_in_' : 'mode_') + reader.state)}
+        {tr(hasExam(reader) ? `duty_in_${reader.state}` : `mode_${reader.state}`)}
       </Badge>
       <span className="duty-details row">
         {row && (
@@ -175,7 +178,7 @@ function openCentre(view: DutyView, {site, closed_posts, degraded}: CentreStatus
         key: 'works',
         label: tr('duty_degraded'),
         value: degraded ? 'degraded' : 'normal',
-        options: ['normal', 'degraded'].map((one) => [one, tr('duty_works_' + one)]),
+        options: ['normal', 'degraded'].map((one) => [one, tr(`duty_works_${one}`)]),
       },
       reasonField(),
     ],

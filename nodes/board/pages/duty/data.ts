@@ -3,10 +3,10 @@
 
 import {useEffect, useMemo, useRef, useState} from 'react';
 
-import type {Incidents, ReaderList, ReadersByFilter, Roster, Status, Why} from '../common/api_types';
+import type {ReadersByFilter} from '../common/api_types';
 import {call, type Link} from '../common/link';
 import {useDirectory, usePolling, useReply, useTicks} from '../common/queries';
-import type {Exam, Me, Row} from '../common/types';
+import type {Me, Row} from '../common/types';
 import {useExamList, type ExamList} from '../exam/lists';
 import {worksAlone} from '../local/mode';
 import {useLocalRoom} from '../local/stored_changes';
@@ -28,7 +28,7 @@ function useReadingSince(rows: Row[]) {
       const reading = `${row.exam} ${row.reader}`;
       if (asked.has(reading)) continue;
       asked.add(reading);
-      call<Exam>('exams/' + row.exam).then(
+      call(`exams/${row.exam}`).then(
         ({timeline}) => {
           const begun = timeline.filter((one) => one.event === 'ReadAccepted').pop();
           if (begun) setSince((all) => new Map(all).set(row.exam, Date.parse(begun.at)));
@@ -54,7 +54,7 @@ function useEligibility(rows: Row[]) {
     );
     if (!due) return;
     askedAt.set(due.exam, now);
-    call<Why>('why/' + due.exam).then(
+    call(`why/${due.exam}`).then(
       ({waits}) => waits && setEligibility((all) => new Map(all).set(due.exam, waits.readers)),
       () => {}, // it is asked again after eligibilityAgeMs
     );
@@ -74,12 +74,12 @@ interface DutyData {
 
 export function useDutyData(link: Link, me: Me): DutyData {
   useTicks();
-  const [status, reloadStatus] = useReply<Status>(link, 'status');
+  const [status, reloadStatus] = useReply(link, 'status');
   usePolling(reloadStatus); // a centre can go out of service without an event
   const room = useExamList(link, 'open');
-  const [readers, reloadReaders] = useReply<ReaderList>(link, 'readers');
-  const [roster] = useReply<Roster>(link, 'roster?of=7');
-  const [incidents, reloadIncidents] = useReply<Incidents>(link, 'incidents');
+  const [readers, reloadReaders] = useReply(link, 'readers');
+  const [roster] = useReply(link, 'roster?of=7');
+  const [incidents, reloadIncidents] = useReply(link, 'incidents');
   const tasks = useExamList(link, 'tasks');
   const due = useDueList(link);
   // Support may not subscribe to events, which carry patient data, so its screen polls.
@@ -88,7 +88,7 @@ export function useDutyData(link: Link, me: Me): DutyData {
   const directory = useDirectory();
   // The status may come from a centre that does not hear this one.
   const own = useLocalRoom()?.outstanding;
-  const others = status?.outstanding?.filter(
+  const others = status?.outstanding.filter(
     (one) => !own || !one.exam || one.site !== link.state.local?.site,
   );
   const readingSince = useReadingSince(room.rows);

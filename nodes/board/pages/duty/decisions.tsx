@@ -3,7 +3,7 @@
 import {useState} from 'react';
 
 import type {ShiftRow} from '../common/api_types';
-import {addTexts, placeName, tr} from '../common/labels';
+import {addTexts, placeName, tr, type LabelKey} from '../common/labels';
 import {durationText, dayAndTime} from '../common/time';
 import {Button} from '../design/controls';
 import {Named} from '../design/named';
@@ -24,7 +24,7 @@ import {openNewShift, openShiftChange} from './roster';
 import {centreOf, hospitalOf, mayManage} from './situation';
 import type {ViewProps} from './view';
 
-addTexts({
+const texts = addTexts({
   duty_decisions: ['Décisions à prendre', 'Decisions to make'],
   duty_watched: ['Décisions du chef de garde', 'The duty head’s decisions'],
   duty_decisions_none: ['Rien à décider.', 'Nothing to decide.'],
@@ -38,8 +38,8 @@ addTexts({
   duty_hospital_number: ['Hôpital :', 'Hospital:'],
   duty_regulators: ['la régulation', 'the regulators'],
   duty_compare: ['Comparer les textes', 'Compare the texts'],
+  duty_kind_duty: ['Garde à prendre', 'Duty to be taken'],
   duty_kind_p0: ['P0 SANS LECTEUR', 'P0 WITHOUT A READER'],
-  duty_kind_unregulated: ['VITAL, PAS RÉGULÉ', 'LIFE-THREATENING, NOT REGULATED'],
   duty_kind_cancel: ['Annulation demandée', 'Cancellation requested'],
   duty_kind_nobody: ['Aucun lecteur possible', 'No eligible reader'],
   duty_kind_late_report: ['Compte rendu tardif', 'Late report'],
@@ -66,6 +66,9 @@ addTexts({
     'The new reading is not in the list shown.',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 const examsShown = 2;
 
@@ -176,7 +179,7 @@ function DecisionCard({view, decision}: ViewProps & {decision: Decision}) {
   return <IncidentCard view={view} group={decision.group} incident={decision.incident} />;
 }
 
-function IncidentCard({view, group, incident}: ViewProps & {group: string; incident: Incident}) {
+function IncidentCard({view, group, incident}: ViewProps & {group: LabelKey; incident: Incident}) {
   const {site, establishment, exams, since, deliveries = [], serviceProblem, isDraining} = incident;
   const notices = deliveries.filter((one) => !one.version && !one.preliminary);
   const isNoticeOnly = notices.length > 0 && notices.length === deliveries.length;
@@ -186,9 +189,9 @@ function IncidentCard({view, group, incident}: ViewProps & {group: string; incid
     placeName(establishment),
     incident.author,
     ...new Set(notices.map(messageName)),
-    deliveries.length > 0 && tr('delivery_' + deliveries[0].state),
+    deliveries.length > 0 && tr(`delivery_${deliveries[0].state}`),
     since && tr('lasting', durationText(view.now - Date.parse(since))),
-    serviceProblem && tr('service_' + serviceProblem),
+    serviceProblem && tr(`service_${serviceProblem}`),
     isDraining && tr('duty_draining'),
   );
   return (
@@ -220,7 +223,7 @@ function IncidentCard({view, group, incident}: ViewProps & {group: string; incid
 function AbsenceCard({view, shift}: ViewProps & {shift: ShiftRow}) {
   const button = (change: 'replace' | 'strike') => (
     <Button
-      label={tr('duty_shift_' + change)}
+      label={tr(`duty_shift_${change}`)}
       kind={change === 'replace' ? 'main' : 'plain'}
       isSmall
       onClick={() => openShiftChange(view, change, shift)}

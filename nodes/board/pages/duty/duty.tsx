@@ -34,7 +34,7 @@ import {RosterPanel} from './roster';
 import {lateExams, lateRequests, vitalsOf} from './situation';
 import {shareView, type DutyView, type ViewProps} from './view';
 
-addTexts({
+const texts = addTexts({
   duty_vital_none: ['Aucun P0 sans lecteur', 'No P0 without a reader'],
   duty_vital_unknown: [
     'P0 : SITUATION INCONNUE, l’écran n’est plus à jour',
@@ -50,6 +50,9 @@ addTexts({
   duty_next: ['Décision suivante', 'Next decision'],
   duty_gone: ['LA GARDE N’EST PLUS À VOUS', 'YOU ARE NO LONGER THE DUTY HEAD'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 export function Duty({me, link}: ScreenProps) {
   const [renderDialog, open] = useDialogStack<DutyView>();

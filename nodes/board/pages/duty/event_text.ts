@@ -22,9 +22,9 @@ export function noticesOf(rows: Row[]): Notice[] {
       state === 'HELD' && !flags.includes('announced') ? 'state_HELD' : '',
       state === 'READY' && flags.includes('bypassed') ? 'flag_bypassed' : '',
       flags.includes('read_twice') ? 'flag_read_twice' : '',
-    ];
+    ] as const;
     return causes
-      .filter(Boolean)
+      .filter((cause) => cause !== '')
       .map((cause) => ({
         key: `${cause} ${exam}`,
         text: [exam, urgency.toUpperCase(), placeName(establishment), tr(cause)].join(' · '),
@@ -37,7 +37,7 @@ export function noticesOf(rows: Row[]): Notice[] {
 function titleOf(event: Event) {
   if (event.kind === 'UrgencySet') return tr('task_urgency_asked');
   if (event.kind === 'ExamWithoutReader' && event.urgency === 'p0') return tr('duty_kind_p0');
-  return event.kind === 'TaskOpened' ? tr('task_' + event.text) : eventLabel(event);
+  return event.kind === 'TaskOpened' ? tr(`task_${event.text}`) : eventLabel(event);
 }
 
 /** A code is shown by its label and a person's text as it is. A number or an unknown code is left out. */

@@ -7,7 +7,7 @@ import {actionLabel, actionOf, leftOpen, taskClosing} from '../actions/actions';
 import {reasonField} from '../actions/form_dialog';
 import type {Action, ActionName} from '../common/api_types';
 import {useKeys} from '../common/keys';
-import {addTexts, tr, trCount} from '../common/labels';
+import {addTexts, tr, trCount, type LabelKey} from '../common/labels';
 import type {Row, Task} from '../common/types';
 import {Button} from '../design/controls';
 import {useDialogStack} from '../design/dialog_stack';
@@ -18,7 +18,7 @@ import {DeferButton} from '../waits/lines';
 import {openAssignment} from './reader_dialogs';
 import {openAsk, useSharedView, type DutyView, type ViewProps} from './view';
 
-addTexts({
+const texts = addTexts({
   duty_resend_all: ['Renvoyer les {0} examens', 'Send the {0} exams again'],
   duty_resend_all_one: ['Renvoyer à l’hôpital', 'Send to the hospital again'],
   duty_resend_asked: ['Renvoi demandé, pas encore remis : {0}', 'Queued again, not delivered yet: {0}'],
@@ -44,6 +44,9 @@ addTexts({
   duty_done: ['{0} : {1}, c’est fait', '{0}: {1}, done'],
   duty_actions: ['Actions du chef de garde', 'Duty head’s actions'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 /** The actions on an exam's page, in order, with their keys. */
 const keys = new Map<ActionName, string>([
@@ -110,7 +113,7 @@ export function ResendAll({view, exams}: ViewProps & {exams: string[]}) {
 }
 
 /** The button's label and its explanation, where closing a task does not mean that it is done. */
-const closings: Record<string, string[]> = {
+const closings: Record<string, LabelKey[]> = {
   new_report: ['duty_restart', 'duty_how_restart'],
   undelivered: ['duty_close_undelivered', 'duty_how_undelivered'],
   unsent_revision: ['unsent_drop', 'unsent_drop_how'],
@@ -121,7 +124,7 @@ export const closingOf = (task: string) =>
 export function openTaskClosing(view: DutyView, row: Row, {task}: Task) {
   const [confirm, text] = closingOf(task);
   openAsk(view, (now) => ({
-    title: `${tr('task_' + task)} · ${row.exam}`,
+    title: `${tr(`task_${task}`)} · ${row.exam}`,
     exam: row.exam,
     purpose: 'close_' + task,
     text,
@@ -131,11 +134,11 @@ export function openTaskClosing(view: DutyView, row: Row, {task}: Task) {
     run: async ({reason}) => {
       const {why, isRecovered} = await now.send('close_task', taskClosing(row, task, reason));
       if (leftOpen({why})) throw new Error(leftOpen({why}));
-      // A room below level 11 only closes the task.
+      // The room only closes the task if the exam can have no further reading.
       const isRestarted = isRecovered || why === 'reading_continues'; // a recovered answer has no reason
       if (task === 'new_report' && !isRestarted) throw new Error(tr('duty_not_restarted'));
     },
-    done: () => tr('duty_done', row.exam, task in closings ? confirm : tr('task_' + task)),
+    done: () => tr('duty_done', row.exam, task in closings ? confirm : tr(`task_${task}`)),
   }));
 }
 

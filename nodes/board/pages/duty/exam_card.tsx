@@ -2,7 +2,7 @@
 
 import {href} from '../common/address';
 import type {ActionName} from '../common/api_types';
-import {placeName, tr} from '../common/labels';
+import {placeName, tr, type LabelKey} from '../common/labels';
 import {useExam} from '../common/queries';
 import {durationText} from '../common/time';
 import type {Row, Task} from '../common/types';
@@ -23,12 +23,12 @@ import {ReaderShortlist} from './reader_dialogs';
 import {centreOf, hospitalOf} from './situation';
 import type {ViewProps} from './view';
 
-const undeliveredTitles: Partial<Record<Row['state'], string>> = {
+const undeliveredTitles: Partial<Record<Row['state'], LabelKey>> = {
   VALIDATED: 'duty_kind_deliveries',
   REFUSED: 'duty_notice_undelivered',
   CANCELLED: 'duty_notice_undelivered',
 };
-/** For a cause without a wait: it is not due yet, or its node is of an older release. */
+/** For a cause without a wait: it is not due yet, or its exam is closed. */
 const earlyRemedies: Record<string, ActionName[]> = {
   reader: ['direct'],
   cancellation: ['refuse_cancel', 'grant_cancel'],
@@ -210,7 +210,7 @@ function AwaitedReadings({view, row}: ViewProps & {row: Row}) {
     <>
       {readings.map((one) => (
         <div key={one.exam} className="duty-line" data-region="awaited">
-          <span className="warn">{joined(tr('purpose_' + one.purpose), stateLabel(one), one.reader)}</span>
+          <span className="warn">{joined(tr(`purpose_${one.purpose}`), stateLabel(one), one.reader)}</span>
           {one.reader && <Phone number={centreOf(view, one.reading_site)?.phone} />}
           <StepButton view={view} row={one} name="direct" isMain />
           <ViewExam exam={one.exam} />
@@ -221,7 +221,7 @@ function AwaitedReadings({view, row}: ViewProps & {row: Row}) {
 }
 
 function UnderWay({view, child}: ViewProps & {child: Row}) {
-  const state = [tr('state_' + child.state), child.reader].filter(Boolean).join(' · ');
+  const state = [tr(`state_${child.state}`), child.reader].filter(Boolean).join(' · ');
   return (
     <div className="duty-line">
       <span className="warn">{tr('duty_replacement', child.exam, state)}</span>

@@ -10,7 +10,7 @@ import {OpenExams} from './handover_sheet';
 import {isOfferedDuty, mayTakeDuty, untilSuccession} from './situation';
 import {openAsk, type DutyView, type ViewProps} from './view';
 
-addTexts({
+const texts = addTexts({
   duty_guard: ['La garde', 'Duty'],
   duty_guard_mine: ['La garde est à vous', 'You are the duty head'],
   duty_guard_of: ['Chef de garde : {0}', 'Duty head: {0}'],
@@ -54,6 +54,9 @@ addTexts({
   duty_take_back: ['Ne plus la proposer', 'Withdraw the offer'],
   duty_nobody: ['personne', 'nobody'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 /** The limit of the command `take_duty`. */
 const seenMax = 1000;

@@ -14,7 +14,7 @@ import {ExamLink} from './parts';
 import {hasTask, waitingSince} from './situation';
 import {openAsk, type DutyView, type ViewProps} from './view';
 
-addTexts({
+const texts = addTexts({
   duty_open: ['{0} examens ouverts', '{0} open exams'],
   duty_open_one: ['{0} examen ouvert', '{0} open exam'],
   duty_open_none: ['Aucun examen ouvert.', 'No exam is open.'],
@@ -34,6 +34,9 @@ addTexts({
   ],
   duty_keep_why: ['lus par la garde', 'read by the on-call service'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 export function openSheet(view: DutyView) {
   view.open((now) => (
@@ -96,7 +99,7 @@ function SheetLine({row, now}: {row: Row; now: number}) {
       {hasTask(row, 'new_report') ? (
         <span className="bad">{tr('task_new_report')}</span>
       ) : (
-        <span>{tr('state_' + row.state)}</span>
+        <span>{tr(`state_${row.state}`)}</span>
       )}
       <span className="soft">{row.reader}</span>
       <span className="number soft">{durationText(now - waitingSince(row))}</span>

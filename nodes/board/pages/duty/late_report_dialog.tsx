@@ -14,7 +14,7 @@ import {PatientBanner} from '../exam/patient_banner';
 import {StepButton} from './exam_actions';
 import type {ViewProps} from './view';
 
-addTexts({
+const texts = addTexts({
   duty_late_new: ['Arrivé en retard', 'Late report'],
   duty_in_force: ['En vigueur', 'Current report'],
   duty_no_text: ['{0} lit ; rien n’est encore rendu.', '{0} is reading; there is no report yet.'],
@@ -42,6 +42,9 @@ addTexts({
     'A report is already signed: the late one can only be filed with the exam.',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 function Texts({reports, title, otherwise}: {reports: Report[]; title: string; otherwise: string}) {
   return (

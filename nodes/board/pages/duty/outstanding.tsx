@@ -12,7 +12,7 @@ import {Phone, ViewExam} from './parts';
 import {centreOf} from './situation';
 import type {ViewProps} from './view';
 
-addTexts({
+const texts = addTexts({
   duty_kind_local_wait: ['Attend dans une salle locale', 'Waiting in a local room'],
   duty_kind_side_changed: ['Côté modifié, pas encore vu', 'Side changed, not acknowledged'],
   duty_kind_side_after_report: ['CÔTÉ MODIFIÉ, COMPTE RENDU À VÉRIFIER', 'SIDE CHANGED: CHECK THE REPORT'],
@@ -31,6 +31,9 @@ addTexts({
   duty_resend_open: ['Faire renvoyer', 'Ask to resend'],
   duty_resend_done: ['L’hôpital a tout renvoyé', 'The hospital has resent everything'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 type RowProps = ViewProps & {row: Outstanding};
 

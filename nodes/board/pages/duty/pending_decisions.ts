@@ -8,8 +8,9 @@ import type {
   ShiftRow,
   Urgency,
 } from '../common/api_types';
+import type {LabelKey} from '../common/labels';
 import {urgencies} from '../common/states';
-import type {Alert, Row} from '../common/types';
+import type {Row} from '../common/types';
 import {isFinished, waitingUrgency} from '../exam/lists';
 import {causesOf, isDue, waitKey, waitOf, type Cause} from '../waits/causes';
 import {hasTask, mayTakeDuty, unlistedOutstanding, waitingSince, type Situation} from './situation';
@@ -30,8 +31,7 @@ export interface Incident {
   deliveries?: DeliveryIncident[];
 }
 
-/** `title` is a text's key. */
-type Titled = Cause & {title: string; rank: number};
+type Titled = Cause & {title: LabelKey; rank: number};
 
 type Subject =
   | {kind: 'duty'}
@@ -45,7 +45,7 @@ type Subject =
 type Ranked = Subject & {id: string; rank: number; since: number};
 
 /** `group` is the key of its title, and `place` its position among the decisions of that group. */
-export type Decision = Ranked & {group: string; place: number};
+export type Decision = Ranked & {group: LabelKey; place: number};
 
 export type ExamDecision = Extract<Decision, {row: Row}>;
 
@@ -82,20 +82,15 @@ function hasNoReader({eligibility}: Situation, row: Row) {
 /** What the duty head can decide at once, before its wait is late. */
 function immediateCauses(situation: Situation, row: Row): Titled[] {
   const all: Titled[] = [];
-  const add = (name: string, kind: string, rank: number, alert?: Alert) => {
+  const add = (name: string, title: LabelKey, rank: number) => {
     const wait = waitOf(row, name);
-    if (!wait?.deferred_until)
-      all.push({name, wait, title: 'duty_kind_' + kind, rank, alert: alert ?? wait?.alert});
+    if (!wait?.deferred_until) all.push({name, wait, title, rank, alert: wait?.alert});
   };
-  // A node of an older release has no waits, so nothing else would sound for an unattended P0.
-  const {complete, waits} = situation.incidents;
-  const fallback = complete !== undefined && !waits && row.urgency === 'p0' ? 'alarm' : undefined;
-  if (fallback && row.state === 'REQUESTED') add('regulator', 'unregulated', vitalRank, fallback);
-  if (row.urgency === 'p0' && row.state === 'READY') add('reader', 'p0', 0, fallback);
-  else if (hasNoReader(situation, row)) add('reader', 'nobody', 5 + urgencies.indexOf(row.urgency));
-  if (row.flags.includes('cancel_asked') && !isFinished(row)) add('cancellation', 'cancel', 4);
+  if (row.urgency === 'p0' && row.state === 'READY') add('reader', 'duty_kind_p0', 0);
+  else if (hasNoReader(situation, row)) add('reader', 'duty_kind_nobody', 5 + urgencies.indexOf(row.urgency));
+  if (row.flags.includes('cancel_asked') && !isFinished(row)) add('cancellation', 'duty_kind_cancel', 4);
   if (row.flags.includes('late_report') && !hasTask(row, 'settle_late'))
-    add('late_report', 'late_report', pressingRank);
+    add('late_report', 'duty_kind_late_report', pressingRank);
   return all;
 }
 
@@ -263,7 +258,7 @@ export function decisionsOf(situation: Situation): Decision[] {
   ]
     .sort((a, b) => a.rank - b.rank || a.since - b.since)
     .map((one) => {
-      const group = one.kind === 'exam' ? one.causes[0].title : 'duty_kind_' + one.kind;
+      const group: LabelKey = one.kind === 'exam' ? one.causes[0].title : `duty_kind_${one.kind}`;
       const place = counts.get(group) ?? 0;
       counts.set(group, place + 1);
       return {...one, group, place};
@@ -277,7 +272,7 @@ export function decisionsOf(situation: Situation): Decision[] {
  */
 export function fold(all: Decision[], unfolded: string[]) {
   const shown: Decision[] = [];
-  const folded = new Map<string, number>();
+  const folded = new Map<LabelKey, number>();
   for (const one of all) {
     const isBacklog = one.kind === 'exam' && waitingUrgency(one.row) !== 'p0' && !one.causes[0].task;
     if ((one.rank <= vitalRank && !isBacklog) || one.place < shownPerGroup || unfolded.includes(one.group))

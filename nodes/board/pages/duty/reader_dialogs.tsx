@@ -4,7 +4,7 @@ import {useEffect, useState} from 'react';
 
 import type {Values} from '../actions/actions';
 import {FormDialog, reasonField} from '../actions/form_dialog';
-import type {ReadersByFilter, Why} from '../common/api_types';
+import type {ReadersByFilter} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
 import {useReply} from '../common/queries';
 import {durationText} from '../common/time';
@@ -17,7 +17,7 @@ import {openNewShift} from './roster';
 import {centreOf} from './situation';
 import type {DutyView, ViewProps} from './view';
 
-addTexts({
+const texts = addTexts({
   duty_who: ['À qui', 'Reader'],
   duty_who_others: ['Ne peuvent pas le lire', 'Cannot read it'],
   duty_who_nobody: [
@@ -54,6 +54,9 @@ addTexts({
   duty_asked_ago: ['DEMANDÉ il y a {0}', 'ASKED {0} ago'],
   duty_asked: ['{0} : demandé à {1}', '{0}: {1} was asked'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 interface RowProps extends ViewProps {
   row: Row;
@@ -66,13 +69,13 @@ function activityText(view: DutyView, {reader, current}: Candidate) {
   const since = view.readingSince.get(reader.exam);
   const activity = current
     ? tr('duty_is_reading', current.urgency.toUpperCase(), since ? durationText(view.now - since) : '?')
-    : tr(reader.exam ? 'duty_in_READING' : 'mode_' + reader.state);
+    : tr(reader.exam ? 'duty_in_READING' : `mode_${reader.state}`);
   return `${activity} · ${placeName(reader.site)}`;
 }
 
 /** Buttons that ask the best few readers by name. @param props place: see shortlist() */
 export function ReaderShortlist({view, row, place}: RowProps & {place: number}) {
-  const [why] = useReply<Why>(view.link, 'why/' + row.exam);
+  const [why] = useReply(view.link, `why/${row.exam}`);
   if (!why) return null;
   const eligibility = why.waits?.readers;
   const askedAt = ({reader}: Candidate) => view.askedAt.get(askedKey(row, reader.reader));
@@ -88,7 +91,7 @@ export function ReaderShortlist({view, row, place}: RowProps & {place: number}) 
         return (
           <li key={reader} className="row">
             <Button
-              label={tr('duty_ask_' + one.approach, reader)}
+              label={tr(`duty_ask_${one.approach}`, reader)}
               kind={i === 0 && !at ? 'main' : 'plain'}
               isSmall
               onClick={() => openAssignment(view, row, reader)}
@@ -118,7 +121,7 @@ export function openAssignment(view: DutyView, row: Row, proposed = '') {
 }
 
 function AssignmentDialog({view, row, proposed}: RowProps & {proposed: string}) {
-  const [why] = useReply<Why>(view.link, 'why/' + row.exam);
+  const [why] = useReply(view.link, `why/${row.exam}`);
   const eligibility = why?.waits?.readers;
   const all = candidatesFor(view, row, eligibility);
   const [chosen, setChosen] = useState(proposed);
@@ -142,7 +145,7 @@ function AssignmentDialog({view, row, proposed}: RowProps & {proposed: string}) 
       title={`${tr('action_direct')} · ${row.exam}`}
       exam={row.exam}
       fields={[reasonField(tr(row.urgency === 'p0' ? 'duty_why_p0' : 'duty_why_other'))]}
-      confirm={selected ? tr('duty_ask_' + selected.approach, name) : tr('action_direct')}
+      confirm={selected ? tr(`duty_ask_${selected.approach}`, name) : tr('action_direct')}
       onClose={() => view.open(null)}
       isBlocked={!name && !chosen}
       onConfirm={assign}>
@@ -166,7 +169,7 @@ function AssignmentDialog({view, row, proposed}: RowProps & {proposed: string}) 
       </fieldset>
       {selected && (
         <p role="status">
-          {tr('duty_will_' + selected.approach, name)}{' '}
+          {tr(`duty_will_${selected.approach}`, name)}{' '}
           {['rest', 'away'].includes(selected.approach) && (
             <Phone number={centreOf(view, selected.reader.site)?.phone} />
           )}
@@ -185,7 +188,7 @@ function ExcludedReaders({eligibility}: {eligibility: ReadersByFilter}) {
     <details>
       <summary>{tr('duty_who_others')}</summary>
       {excluded.map(([filter, names]) => (
-        <p key={filter} className="soft">{`${tr('filter_' + filter)} : ${names.join(', ')}`}</p>
+        <p key={filter} className="soft">{`${tr(`filter_${filter}`)} : ${names.join(', ')}`}</p>
       ))}
     </details>
   );

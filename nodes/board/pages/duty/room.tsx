@@ -21,7 +21,7 @@ import {ExamLink} from './parts';
 import {hasTask, isUndecided, standingOf, waitingSince, type Standing} from './situation';
 import type {DutyView, ViewProps} from './view';
 
-addTexts({
+const texts = addTexts({
   duty_room: ['Salle d’attente', 'Waiting room'],
   duty_waiting: ['à lire', 'to be read'],
   duty_oldest: ['Attente {0}', 'Longest wait {0}'],
@@ -40,6 +40,9 @@ addTexts({
   duty_column_wait: ['Depuis', 'For'],
   duty_withdrawn: ['à relire', 'to be read again'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 const verdictTones: Record<Standing['verdict'], Tone> = {
   ok: 'good',
@@ -74,7 +77,7 @@ function UrgencyTile({urgency, standing}: {urgency: UrgencyName; standing: Stand
     <a className={'duty-tile tone-' + tone} href={searchHref({urgency, state: 'open'})}>
       <span className="duty-tile-head row">
         <Urgency value={urgency} />
-        <span className="duty-verdict">{tr('duty_' + verdict)}</span>
+        <span className="duty-verdict">{tr(`duty_${verdict}`)}</span>
       </span>
       <span>
         <b className="duty-figure">{waiting}</b> {tr('duty_waiting')}

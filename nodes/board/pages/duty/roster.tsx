@@ -12,7 +12,7 @@ import {commandShift, defaultEnd, localTime, readerNames, splitShifts, utcHours}
 import {mayManage} from './situation';
 import {openAsk, type DutyView, type ViewProps} from './view';
 
-addTexts({
+const texts = addTexts({
   duty_roster: ['Tableau de garde', 'Roster'],
   duty_roster_none: [
     'Personne n’est de garde en ce moment : tout lecteur connecté reçoit des examens.',
@@ -47,6 +47,9 @@ addTexts({
   duty_from: ['De', 'From'],
   duty_until: ['À', 'Until'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 const changes = ['replace', 'hours', 'strike'] as const;
 type Change = (typeof changes)[number];
@@ -104,17 +107,17 @@ export function openShiftChange(view: DutyView, change: Change, shift: ShiftRow)
     return {...before, ...(change === 'hours' ? utcHours(values) : {person: values.person})};
   };
   openAsk(view, (now) => ({
-    title: `${tr('duty_shift_' + change)} · ${shift.reader}`,
-    text: tr('duty_shift_how_' + change, shift.reader) + (change === 'hours' ? ' ' + zoneText() : ''),
+    title: `${tr(`duty_shift_${change}`)} · ${shift.reader}`,
+    text: tr(`duty_shift_how_${change}`, shift.reader) + (change === 'hours' ? ' ' + zoneText() : ''),
     fields: [
       ...(change === 'replace' ? [readerField(readerNames(now).filter((one) => one !== shift.reader))] : []),
       ...(change === 'hours' ? hourFields(shift.from, shift.until) : []),
       reasonField(),
     ],
-    confirm: tr('duty_shift_' + change),
+    confirm: tr(`duty_shift_${change}`),
     kind: change === 'strike' ? 'danger' : 'main',
     run: (values) => now.send('set_shift', {reason: values.reason, before, after: after(values)}),
-    done: () => `${tr('duty_shift_' + change)} : ${shift.reader}`,
+    done: () => `${tr(`duty_shift_${change}`)} : ${shift.reader}`,
   }));
 }
 
@@ -128,7 +131,7 @@ function openChoice(view: DutyView, shift: ShiftRow) {
       title={`${shift.reader} · ${placeName(shift.site)}`}
       onClose={() => now.open(null)}
       actions={changes.map((change) => (
-        <Button key={change} label={tr('duty_shift_' + change)} onClick={() => choose(now, change)} />
+        <Button key={change} label={tr(`duty_shift_${change}`)} onClick={() => choose(now, change)} />
       ))}>
       <p>{hoursText(shift)}</p>
     </Dialog>
@@ -167,7 +170,7 @@ function Shifts({view, shifts}: ViewProps & {shifts: ShiftRow[]}) {
           {mayManage(view, shift.site) && (
             <Button label={tr('duty_change')} kind="quiet" isSmall onClick={() => openChoice(view, shift)} />
           )}
-          <Badge tone={shift.state === 'absent' ? 'bad' : 'neutral'}>{tr('shift_' + shift.state)}</Badge>
+          <Badge tone={shift.state === 'absent' ? 'bad' : 'neutral'}>{tr(`shift_${shift.state}`)}</Badge>
           <span className="duty-details row">{`${placeName(shift.site)} · ${hoursText(shift)}`}</span>
         </li>
       ))}

@@ -3,6 +3,7 @@
 import type {Values} from '../actions/actions';
 import {FormDialog, type Form} from '../actions/form_dialog';
 import type {Link} from '../common/link';
+import type {CommandName} from '../common/routes';
 import {Signal, useSignal} from '../common/signal';
 import type {Render} from '../design/dialog_stack';
 import type {Situation} from './situation';
@@ -15,7 +16,7 @@ export interface DutyView extends Situation {
   open: (render: Render<DutyView> | null) => void;
   /** Confirms to the user what they have just done. */
   confirm: (text: string) => void;
-  send: (command: string, fields: object) => Promise<{why?: string; isRecovered?: boolean}>;
+  send: (command: CommandName, fields: object) => Promise<{why?: string; isRecovered?: boolean}>;
 }
 
 export interface ViewProps {

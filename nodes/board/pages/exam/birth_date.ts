@@ -7,12 +7,15 @@ import {addTexts, tr} from '../common/labels';
 import {call, type Refused} from '../common/link';
 import {patientAge} from '../common/patient';
 
-addTexts({
+const texts = addTexts({
   birth_how: ['jour/mois/année', 'day/month/year'],
   birth_wrong: ['date non comprise', 'invalid date'],
   birth_year: ['année {0} seule · environ {1}', 'year {0} only · about {1}'],
   birth_words: ['pas une date : gardé tel quel', 'not a date: kept as typed'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 const typingPauseMs = 200;
 const unknownBirth: BirthDate = {birth_date: ''};
@@ -24,7 +27,7 @@ export async function readBirthDate(text = '') {
   if (!text.trim()) return unknownBirth;
   const key = `${new Date().toDateString()} ${text}`;
   if (last.key === key) return last.birth;
-  const birth = await call<BirthDate>('birth-date', {text}).catch((error: Refused) => {
+  const birth = await call('birth-date', {text}).catch((error: Refused) => {
     if (error.code !== 'bad_value') throw error;
     return null;
   });

@@ -22,7 +22,7 @@ import {reportsInForce} from './reports_in_force';
 import {ReportText} from './report_text';
 import {examName} from './wording';
 
-addTexts({
+const texts = addTexts({
   images_declined: ['Un radiologue n’a pas pu les lire.', 'A radiologist could not read them.'],
   brief_phoned: ['Déjà dit au téléphone', 'Already given by phone'],
   brief_scan: ['Examen déjà fait : {0}', 'Already scanned: {0}'],
@@ -30,12 +30,15 @@ addTexts({
   brief_twin: ['À comparer avec', 'Compare with'],
   brief_quote: ['« {0} »', '“{0}”'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 /** The notes of one kind of event, oldest first. Support sees no notes. */
 const notesOf = (exam: Exam, event: string) => (exam.notes ?? []).filter((one) => one.event === event);
 
 /** The kind of a text, as its hospital received it. */
-export const reportLabel = (report: Report) => tr('report_' + (report.standing ?? report.kind));
+export const reportLabel = (report: Report) => tr(`report_${report.standing ?? report.kind}`);
 
 export const authorsOf = ({author, drafted_by}: Report) =>
   drafted_by ? tr('brief_countersigned', drafted_by, author) : author;
@@ -149,11 +152,8 @@ export function UnapprovedScan({exam}: {exam: Exam | null}) {
   return <p className="bad">{tr('brief_scan', causes.join(' ; '))}</p>;
 }
 
-/** An older node sends no `kind`. */
-export function messageName({kind, version, preliminary}: Exam['deliveries'][0]) {
-  const name = version
-    ? `${tr('delivery_report')} ${version}`
-    : tr('delivery_' + (kind ?? (preliminary ? 'preliminary' : 'ending')));
+export function messageName({kind, version}: Exam['deliveries'][0]) {
+  const name = version ? `${tr('delivery_report')} ${version}` : tr(`delivery_${kind}`);
   return name.charAt(0).toUpperCase() + name.slice(1);
 }
 
@@ -163,7 +163,7 @@ export function Deliveries({rows}: {rows: Exam['deliveries']}) {
       {rows.map((row, index) => (
         <p key={index} className={row.state === 'failed' ? 'bad' : 'soft'}>
           {tr('delivery_to', messageName(row), placeName(row.recipient))}
-          {` : ${tr('delivery_' + row.state)} ${dayAndTime(row.since)}`}
+          {` : ${tr(`delivery_${row.state}`)} ${dayAndTime(row.since)}`}
           {row.state !== 'acked' && row.detail && ` (${row.detail})`}
           {row.retrying && ` · ${tr('delivery_retrying')}`}
           {row.patient_id && ` · ${tr('delivery_patient', row.patient_id)}`}

@@ -21,7 +21,7 @@ export function checksFor(exam: Exam | null, protocol = '', corrections: Correct
     });
 }
 
-/** The `checklist` of a command. A board of an older release sends no checks, and knows no such field. */
+/** The `checklist` of a command. A protocol without checks has none. */
 export const checklistOf = (checks: CheckAdvice[]) =>
   checks.length > 0 ? Object.fromEntries(checks.map(({item, answer}) => [item, answer])) : undefined;
 
@@ -41,15 +41,15 @@ export function Checklist({exam, checks, onCorrect}: ChecklistProps) {
   return (
     <div className="checklist" data-region="checklist">
       {checks.map(({item, answer: chosen, texts}) => (
-        <div key={item} role="group" aria-label={tr('check_' + item)} data-item={item}>
+        <div key={item} role="group" aria-label={tr(`check_${item}`)} data-item={item}>
           <span>
-            <b className={chosen === 'yes' ? 'warn' : ''}>{tr('check_' + item)}</b>{' '}
+            <b className={chosen === 'yes' ? 'warn' : ''}>{tr(`check_${item}`)}</b>{' '}
             <small>{stated(item) || texts.join(' ; ')}</small>
           </span>
           {['no', 'yes', 'unknown'].map((answer) => (
             <Button
               key={answer}
-              label={tr('check_' + answer).toLowerCase()}
+              label={tr(`check_${answer}`).toLowerCase()}
               isSmall
               isPressed={answer === chosen}
               onClick={() => onCorrect({[item]: {answer, basis: texts.join()}})}
@@ -73,7 +73,7 @@ export function RecordedChecklist({exam}: {exam: Pick<Exam, 'checklist' | 'check
     <Line label={tr('check_title')}>
       {rows.map(({item, answer}, index) => (
         <span key={item} className={['yes', 'disputed'].includes(answer) ? 'warn' : ''}>
-          {(index > 0 ? ' · ' : '') + tr('order_line', tr('check_' + item), tr('check_' + answer))}
+          {(index > 0 ? ' · ' : '') + tr('order_line', tr(`check_${item}`), tr(`check_${answer}`))}
         </span>
       ))}
       {exam.checklist_outdated && <b>{` (${tr('check_outdated')})`}</b>}

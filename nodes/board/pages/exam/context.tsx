@@ -6,7 +6,7 @@ import {tr} from '../common/labels';
 export function Urgency(props: {value: string}) {
   return (
     <span className={'urgency ' + props.value}>
-      <b>{props.value.toUpperCase()}</b> {tr('urgency_' + props.value)}
+      <b>{props.value.toUpperCase()}</b> {tr(`urgency_${props.value}`)}
     </span>
   );
 }

@@ -42,7 +42,7 @@ export class DetailLoader {
       }, repeatPauseMs);
       this.next();
     };
-    call<Exam>(withReason(`exams/${number}?role=${this.role}`, this.reason))
+    call(withReason(`exams/${number}?role=${this.role}`, this.reason))
       .then(this.onLoaded)
       .then(finish, finish);
     this.next();

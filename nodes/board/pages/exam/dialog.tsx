@@ -28,7 +28,9 @@ export function AskReason({exam, choices, onReason, onClose}: AskReasonProps) {
       text={tr('access_how')}
       label={tr('reason')}
       confirm={tr('access_confirm')}
-      choices={choices ?? ['access_opinion', 'access_callback', 'access_prior'].map((key) => tr(key))}
+      choices={
+        choices ?? (['access_opinion', 'access_callback', 'access_prior'] as const).map((key) => tr(key))
+      }
       exam={exam}
       maxBytes={statedReasonBytes}
       onConfirm={async (reason) => {

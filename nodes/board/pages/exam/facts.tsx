@@ -6,7 +6,7 @@ import './labels';
 import type {ReactNode} from 'react';
 
 import type {Finding} from '../common/api_types';
-import {emphasised, hasText, placeName, tr} from '../common/labels';
+import {emphasised, hasText, placeName, tr, type LabelKey} from '../common/labels';
 import {patientAge, patientName} from '../common/patient';
 import {useDirectory} from '../common/queries';
 import {dayAndTime} from '../common/time';
@@ -32,7 +32,7 @@ export function criticalText(code: string) {
 
 export function sideText({side}: {side?: string}) {
   if (!side || !hasText('side_' + side)) return '';
-  return side === 'both' ? tr('side_both') : tr('exam_side', tr('side_' + side));
+  return side === 'both' ? tr('side_both') : tr('exam_side', tr(`side_${side}`));
 }
 
 /** "Scanner du genou · côté GAUCHE". */
@@ -68,7 +68,7 @@ export function Flags({exam}: {exam: Card | Exam}) {
     <>
       {flags.map((flag) => (
         <Badge key={flag} tone="warn">
-          {tr('flag_' + flag)}
+          {tr(`flag_${flag}`)}
         </Badge>
       ))}
     </>
@@ -81,7 +81,7 @@ export function ExamHead({exam, children}: {exam: Card | Exam; children?: ReactN
     <div className="exam-head row">
       <Urgency value={exam.urgency} />
       <b className="number">{exam.exam}</b>
-      {exam.parent && <b className="purpose">{tr('purpose_' + exam.purpose)}</b>}
+      {exam.parent && <b className="purpose">{tr(`purpose_${exam.purpose ?? ''}`)}</b>}
       <span>{examName(exam)}</span>
       <Side exam={exam} />
       {exam.withheld && <span className="warn">{tr('exam_side_withheld')}</span>}
@@ -171,14 +171,15 @@ export function Findings({exam}: {exam: {findings?: Finding[]; possible_findings
 function rowsOf(exam: Known, directory: Directory | null) {
   const {sealed = {}} = exam;
   const isPartial = exam.flags?.includes('partial');
-  return [
+  const rows: [LabelKey, string][] = [
     ['exam_time', compactTimeText(sealed.exam_time ?? '')],
     ['field_protocol', protocolText(exam.protocol, directory)],
     ['exam_instructions', exam.instructions ?? ''],
     ['images', [exam.images, isPartial && tr('images_partial')].filter(Boolean).join(' ')],
     ['exam_dose', exam.dose ?? ''],
     ['priors', exam.priors?.length ? String(exam.priors.length) : ''],
-  ].filter(([, text]) => text);
+  ];
+  return rows.filter(([, text]) => text);
 }
 
 interface ExamFactsProps {
@@ -196,8 +197,7 @@ export function ExamFacts({exam, details, hasBanner, children}: ExamFactsProps) 
   const directory = useDirectory();
   const known = {...exam, ...details} as Known;
   const {sealed, order, notes, answers} = known;
-  // Nodes before level 9 do not send `withheld`.
-  const isWithheld = !!(details ?? exam).withheld || (!!known.timeline && !notes);
+  const isWithheld = !!(details ?? exam).withheld;
   const patient = isWithheld ? (
     <Line label={tr('patient')}>{tr('exam_withheld')}</Line>
   ) : (

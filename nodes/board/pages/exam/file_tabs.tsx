@@ -2,7 +2,7 @@
 
 import {useState, type ReactNode} from 'react';
 
-import {tr, trCount} from '../common/labels';
+import {tr, trCount, type LabelKey} from '../common/labels';
 import type {Link} from '../common/link';
 import {useExam} from '../common/queries';
 import type {Exam} from '../common/types';
@@ -13,7 +13,7 @@ import {Routing, Timeline} from './timeline';
 
 export interface FileTab {
   /** The key of its label. */
-  name: string;
+  name: LabelKey;
   count?: number;
   /** It is known to hold nothing, so any messages open first. */
   isEmpty?: boolean;

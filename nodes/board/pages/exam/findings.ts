@@ -4,7 +4,7 @@ import type {Finding} from '../common/api_types';
 import {addTexts, hasText, tr} from '../common/labels';
 import type {Tone} from '../design/layout';
 
-addTexts({
+const texts = addTexts({
   ai_positive: ['Positif : {0}', 'Positive: {0}'],
   ai_doubt: ['Doute : {0}', 'Doubtful: {0}'],
   ai_negative: ['Négatif : pas de détection', 'Negative: nothing detected'],
@@ -25,15 +25,17 @@ addTexts({
   finding_dislocation: ['luxation', 'dislocation'],
   finding_occlusion: ['occlusion', 'occlusion'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 /** Each directory chooses its own codes, so some have no translation. */
 const findingName = (code: string) =>
-  hasText('finding_' + code) ? tr('finding_' + code) : code.replace(/_/g, ' ');
+  hasText('finding_' + code) ? tr(`finding_${code}`) : code.replace(/_/g, ' ');
 
-/** A node below level 9 sends no verdict: an empty `finding` is then its negative. */
 function verdictOf({verdict, finding, subject}: Finding): {text: string; tone: Tone} {
   const name = findingName(subject || finding);
-  const given = finding === 'unrecognised' ? 'unknown' : verdict || (finding ? 'positive' : 'negative');
+  const given = finding === 'unrecognised' ? 'unknown' : verdict;
   if (given === 'positive') return {text: tr('ai_positive', name), tone: 'bad'};
   if (given === 'doubt') return {text: tr('ai_doubt', name), tone: 'warn'};
   if (given === 'negative')
@@ -48,6 +50,6 @@ export function describeFinding(result: Finding) {
     tone === 'warn' && result.value && tr('ai_value', result.value),
     result.raised && tr('ai_raised'),
   ];
-  const caveat = result.caveat ? tr('verdict_' + result.caveat) : '';
+  const caveat = result.caveat ? tr(`verdict_${result.caveat}`) : '';
   return {text, tone, ...(caveat && {caveat}), detail: detail.filter(Boolean).join(' · ')};
 }

@@ -2,7 +2,7 @@
 
 import {useState, type ReactNode} from 'react';
 
-import {actionOf, commandFields, offers, taskClosing} from '../actions/actions';
+import {actionOf, commandFields, commandOf, offers, taskClosing} from '../actions/actions';
 import {AskText, reasonBytes} from '../actions/form_dialog';
 import {eventLabel, hasText, language, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
@@ -27,7 +27,7 @@ export function reasonText({state, flags, reason = '', notes = []}: Row & Partia
 
 /** The question of a child exam. The room asks for some readings itself, with a code. */
 export function questionText(question: string) {
-  return hasText('question_' + question) ? tr('question_' + question) : question;
+  return hasText('question_' + question) ? tr(`question_${question}`) : question;
 }
 
 const noteText = ({event, text}: Note) => (event === 'ReadAsked' ? questionText(text) : text);
@@ -82,7 +82,8 @@ export function AckChange({exam, link, onDone}: AckChangeProps) {
   const action = actionOf(details, 'ack_change');
   const acknowledge = () => {
     ackedRevisions.set(exam.exam, exam.revision ?? 0);
-    if (action) run(() => command(action.command, link.role, commandFields(action, exam.exam))).then(onDone);
+    if (action)
+      run(() => command(commandOf(action), link.role, commandFields(action, exam.exam))).then(onDone);
   };
   return (
     <div
@@ -118,12 +119,12 @@ function ReportCheck({exam, link, onDone, task, region, label, children}: Report
   if (!exam?.tasks.some((one) => one.task === task && one.owner === 'reader')) return null;
   return (
     <div className="callout alert" role="alert" data-region={region}>
-      {tr('task_' + task)}
+      {tr(`task_${task}`)}
       {children}
       {offers(exam, 'close_task') && <Button label={label} onClick={() => setAsking(true)} />}
       {isAsking && (
         <AskText
-          title={tr('task_' + task)}
+          title={tr(`task_${task}`)}
           label={tr('reason')}
           exam={exam.exam}
           purpose={'close_' + task}
@@ -172,7 +173,11 @@ export function LateImages(props: DoubtProps) {
 export function Question({exam}: {exam: Exam | null}) {
   if (!exam?.parent) return null;
   const note = (exam.notes ?? []).find((one) => one.event === 'ReadAsked');
-  const heading = [tr('purpose_' + exam.purpose), exam.parent, note?.by && tr('opinion_asked_by', note.by)];
+  const heading = [
+    tr(`purpose_${exam.purpose ?? ''}`),
+    exam.parent,
+    note?.by && tr('opinion_asked_by', note.by),
+  ];
   return (
     <div className="callout calm" data-region="question">
       <b>{heading.filter(Boolean).join(' · ')}</b>

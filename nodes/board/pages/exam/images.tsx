@@ -12,7 +12,7 @@ import {joined} from '../worklist/text';
 import {compactTimeText, viewerUrl} from './viewer';
 import {noteViewed, openViewer} from './viewer_windows';
 
-addTexts({
+const texts = addTexts({
   images_count: ['{0} images', '{0} images'],
   images_count_one: ['{0} image', '{0} image'],
   images_none: ['Aucune image signalée', 'No images reported'],
@@ -25,6 +25,9 @@ addTexts({
   images_named_priors_one: ['{0} antériorité citée par la demande', '{0} prior named in the request'],
   images_references: ['Références DICOM', 'DICOM references'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 function useHospital(exam: Exam | null) {
   return useDirectory()?.establishments.find((one) => one.name === exam?.establishment);
@@ -125,7 +128,7 @@ export function Studies({exam, isStalled}: {exam: Exam; isStalled?: boolean}) {
               {studyTitle(study)}
               <small>{joined(compactTimeText(study.date), trCount('images_count', study.images))}</small>
             </span>
-            {!isStalled && <Badge tone={studyTones[study.state]}>{tr('images_' + study.state)}</Badge>}
+            {!isStalled && <Badge tone={studyTones[study.state]}>{tr(`images_${study.state}`)}</Badge>}
           </li>
         ))}
       </ul>

@@ -2,7 +2,7 @@
 
 import {addTexts} from '../common/labels';
 
-addTexts({
+const texts = addTexts({
   patient: ['Patient', 'Patient'],
   exam: ['Examen', 'Exam'],
   images: ['Images', 'Images'],
@@ -156,3 +156,6 @@ addTexts({
     'The report has changed since this draft was started. Current version:',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}

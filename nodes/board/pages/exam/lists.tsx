@@ -3,7 +3,7 @@
 
 import {useMemo} from 'react';
 
-import type {ExamList as ListReply, ExamState} from '../common/api_types';
+import type {ExamState} from '../common/api_types';
 import {addTexts, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {useReply} from '../common/queries';
@@ -11,7 +11,6 @@ import type {Event, Row} from '../common/types';
 
 export type Counts = {[urgency: string]: Partial<Record<ExamState, number>>};
 
-/** `matching` is 0 if the list is cut and the node, of an older release, gives no total. */
 export type ExamList = {
   rows: Row[];
   isLoaded: boolean;
@@ -23,16 +22,15 @@ export type ExamList = {
   reload: () => void;
 };
 
-addTexts({
+const texts = addTexts({
   list_cut: [
     'LISTE INCOMPLÈTE : {0} examens affichés sur {1}, les plus urgents d’abord.',
     'INCOMPLETE LIST: {0} of {1} exams are shown, the most urgent first.',
   ],
-  list_cut_uncounted: [
-    'LISTE INCOMPLÈTE : seuls {0} examens sont affichés et comptés.',
-    'INCOMPLETE LIST: only {0} exams are shown and counted.',
-  ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 const finished: ExamState[] = ['VALIDATED', 'DELIVERED', 'CLOSED', 'REFUSED', 'CANCELLED'];
 
@@ -52,6 +50,7 @@ export function waitingUrgency({urgency, state, flags}: Row) {
   return state !== 'HELD' && flags?.includes('vital_procedure') ? 'p0' : urgency;
 }
 
+/** A list that joins the shared and a local room has no counts. */
 function countRows(rows: Row[]): Counts {
   const counts: Counts = {};
   for (const {urgency, state} of rows) {
@@ -85,31 +84,21 @@ export function useExamList(
   concerns?: (event: Event) => boolean,
   room?: 'shared' | 'local',
 ): ExamList {
-  const path = (of: string) =>
-    `exams?of=${encodeURIComponent(of === 'all' ? '' : of)}&role=${link.role}${room ? '&room=' + room : ''}`;
-  const [last, reload, refusal] = useReply<ListReply>(link, filter && path(filter), concerns);
-  // After a move to an older node that lacks the filter, the last rows would stay for good.
-  const reply = refusal?.code === 'bad_value' ? null : last;
-  // A node of an older release cuts by age and may leave out a new P0.
-  const isCutByAge = !!reply && reply.complete === false && !reply.counts && filter === 'open';
-  const [vital] = useReply<ListReply>(link, isCutByAge ? path('p0') : '', concerns);
-  return useMemo(() => {
-    const listed = reply?.exams ?? [];
-    const missing = (vital?.exams ?? []).filter(
-      (row) => !isFinished(row) && !listed.some((one) => one.exam === row.exam),
-    );
-    const rows = listed.concat(missing).sort(byUrgency);
-    const isCut = !!reply && reply.complete === false;
-    return {
-      rows,
+  const of = encodeURIComponent(filter === 'all' ? '' : filter);
+  const path = `exams?of=${of}&role=${link.role}${room ? '&room=' + room : ''}` as const;
+  const [reply, reload] = useReply(link, filter && path, concerns);
+  return useMemo(
+    () => ({
+      rows: [...(reply?.exams ?? [])].sort(byUrgency),
       isLoaded: !!reply,
       loadedAt: performance.now(),
-      isCut,
-      matching: (reply && reply.matching) || (isCut ? 0 : rows.length),
-      counts: (reply && reply.counts) || countRows(rows),
+      isCut: reply?.complete === false,
+      matching: reply?.matching ?? 0,
+      counts: reply?.counts ?? countRows(reply?.exams ?? []),
       reload,
-    };
-  }, [reply, vital, reload]);
+    }),
+    [reply, reload],
+  );
 }
 
 /** Says that a list lacks rows; nothing if all are complete. */
@@ -118,7 +107,7 @@ export function CutNote({lists}: {lists: ExamList[]}) {
   if (!list) return null;
   return (
     <p className="warn" data-region="list-cut">
-      {tr(list.matching ? 'list_cut' : 'list_cut_uncounted', list.rows.length, list.matching)}
+      {tr('list_cut', list.rows.length, list.matching)}
     </p>
   );
 }

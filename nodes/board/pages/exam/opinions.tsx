@@ -11,7 +11,7 @@ import {joined} from '../worklist/text';
 import {criticalText} from './facts';
 import {questionText} from './history';
 
-addTexts({
+const texts = addTexts({
   opinion_in_report: ['Son texte a rejoint le compte rendu.', 'Their text has joined the report.'],
   opinion_read: ['J’ai lu cet avis', 'I have read this answer'],
   opinion_read_how: [
@@ -19,6 +19,9 @@ addTexts({
     'It is not in the report. If it changes the result, an addendum or a correction is needed.',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 export function OneOpinion({opinion, isInReport}: {opinion: Opinion; isInReport?: boolean}) {
   const {purpose, region, asked_by, question, reader, text, critical, at, state} = opinion;
@@ -27,8 +30,8 @@ export function OneOpinion({opinion, isInReport}: {opinion: Opinion; isInReport?
     <article>
       <h3>
         {joined(
-          tr('purpose_' + purpose),
-          region && tr('region_' + region),
+          tr(`purpose_${purpose}`),
+          region && tr(`region_${region}`),
           asked_by && tr('opinion_asked_by', asked_by),
         )}
       </h3>
@@ -36,7 +39,7 @@ export function OneOpinion({opinion, isInReport}: {opinion: Opinion; isInReport?
       <p className={text ? undefined : 'soft'}>
         {text
           ? tr('opinion_answer', reader, dayAndTime(at))
-          : tr(isOver ? 'opinion_ended' : 'opinion_none', tr('state_' + state))}
+          : tr(isOver ? 'opinion_ended' : 'opinion_none', tr(`state_${state}`))}
         {critical && <b className="bad">{' ' + criticalText(critical)}</b>}
       </p>
       {text &&

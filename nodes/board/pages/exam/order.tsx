@@ -12,7 +12,7 @@ export const orderLines = (texts: string[] = []) => texts.map((text, index) => <
 
 /** "Pacemaker : Oui". */
 export function hazardText({code, label, text}: Hazard) {
-  const subject = label || tr('context_' + code);
+  const subject = label || tr(`context_${code}`);
   return tr('order_line', subject.charAt(0).toUpperCase() + subject.slice(1), text);
 }
 
@@ -39,7 +39,7 @@ function Hazards({hazards, missing}: {hazards: Hazard[]; missing: string[]}) {
       ))}
       {missing.map((code) => (
         <li key={code} data-status="unknown">
-          {tr('order_line', tr('context_' + code), tr('safety_not_given'))}
+          {tr('order_line', tr(`context_${code}`), tr('safety_not_given'))}
         </li>
       ))}
     </ul>
@@ -64,7 +64,7 @@ export function OrderSummary({order: sent, isContrast}: OrderProps & {isContrast
       <Hazards hazards={order.hazards} missing={missing} />
       {order.warnings.length > 0 && (
         <div className="callout" data-region="order-warnings">
-          {orderLines(order.warnings.map(({code, text}) => tr('order_line', tr('context_' + code), text)))}
+          {orderLines(order.warnings.map(({code, text}) => tr('order_line', tr(`context_${code}`), text)))}
         </div>
       )}
     </>
@@ -84,7 +84,7 @@ export function OrderItems({order: sent, answers = []}: OrderProps & {answers?: 
   return (
     <>
       {items.map(({code, text}, index) => (
-        <Line key={index} label={tr('context_' + code)}>
+        <Line key={index} label={tr(`context_${code}`)}>
           {freeTexts.includes(code) ? text : withTimeOnce(text)}
         </Line>
       ))}

@@ -6,7 +6,7 @@ import {useState} from 'react';
 import {ActionButton, type ActionHost} from '../actions/action_dialog';
 import {actionOf, answered, offers, taskClosing} from '../actions/actions';
 import {AskText, reasonBytes} from '../actions/form_dialog';
-import {addTexts, tr} from '../common/labels';
+import {addTexts, tr, type LabelKey} from '../common/labels';
 import {command} from '../common/link';
 import {Button} from '../design/controls';
 import {useDialogStack} from '../design/dialog_stack';
@@ -15,7 +15,7 @@ import {ReadBack, type Confirmed} from './read_back';
 import {outdatedTextsOf} from './reports_in_force';
 import {revisionKinds, type ExamProps} from './revision';
 
-addTexts({
+const texts = addTexts({
   outdated_confirm: ['Confirmer pour la demande actuelle', 'Confirm for the current order'],
   outdated_withdraw: ['Retirer', 'Withdraw'],
   outdated_not_yours: [
@@ -28,6 +28,9 @@ addTexts({
     'The report will stay WITHOUT this text. If the region must be read, have it read again.',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 /** The read-back compares the text with the current side, as for a signature. */
 function ReaderConfirmation({exam, link, onDone}: ExamProps) {
@@ -110,7 +113,7 @@ export function OutdatedReport({onRevise, ...props}: ExamProps & {onRevise?: (ki
   const {exam, link} = props;
   const isHospital = ['requester', 'technologist'].includes(link.role);
   if (isHospital || outdatedTextsOf(exam).length === 0) return null;
-  const revision = (kind: string, label: string) =>
+  const revision = (kind: string, label: LabelKey) =>
     onRevise &&
     revisionKinds(exam).includes(kind) && <Button label={tr(label)} onClick={() => onRevise(kind)} />;
   return (

@@ -7,7 +7,7 @@ import {joined} from '../worklist/text';
 import {examText, sideText} from './facts';
 import {outdatedTextsOf} from './reports_in_force';
 
-addTexts({
+const labels = addTexts({
   outdated_report: [
     'COMPTE RENDU SUSPENDU : la demande a changé, et l’hôpital ne doit pas l’utiliser.',
     'REPORT SUSPENDED: the order has changed, and the hospital must not use it.',
@@ -20,6 +20,9 @@ addTexts({
   outdated_by: ['A changé', 'Changed'],
   outdated_now: ['Demande actuelle', 'Current order'],
 });
+declare global {
+  interface Texts extends Readonly<typeof labels> {}
+}
 
 export function OutdatedTexts({exam}: {exam: Exam}) {
   const texts = outdatedTextsOf(exam);
@@ -36,12 +39,12 @@ export function OutdatedTexts({exam}: {exam: Exam}) {
         {writtenFor && <Line label={tr('outdated_written_for')}>{writtenFor}</Line>}
         <Line label={tr('outdated_now')}>{examText(exam)}</Line>
         {changes.length > 0 && (
-          <Line label={tr('outdated_by')}>{changes.map((one) => tr('concern_' + one)).join(', ')}</Line>
+          <Line label={tr('outdated_by')}>{changes.map((one) => tr(`concern_${one}`)).join(', ')}</Line>
         )}
       </dl>
       {texts.map(({author, region, text}, index) => (
         <div key={index}>
-          <small>{joined(author, region && tr('region_' + region))}</small>
+          <small>{joined(author, region && tr(`region_${region}`))}</small>
           <pre className="report">{text}</pre>
         </div>
       ))}

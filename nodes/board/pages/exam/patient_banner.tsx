@@ -11,7 +11,7 @@ import {Side} from './facts';
 import {hazardText} from './order';
 import {examName, worded} from './wording';
 
-addTexts({
+const texts = addTexts({
   banner_number: ['IPP {0}', 'Patient no. {0}'],
   banner_requested: ['Demandé : {0}', 'Requested: {0}'],
   banner_no_number: ['sans IPP', 'no patient number'],
@@ -19,13 +19,16 @@ addTexts({
   banner_allergy_unclear: ['Allergies : voir la demande', 'Allergies: see the request'],
   banner_allergy_unknown: ['Allergies non renseignées', 'Allergies not stated'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 function Allergies({exam}: {exam: Card | Exam}) {
   const stated = worded(exam.order)?.hazards.filter((one) => one.kind === 'allergy') ?? [];
   const present = stated.filter((one) => one.status === 'present');
   if (present.length === 0) {
     const answer = stated.every((one) => one.status === 'absent') ? 'none' : 'unclear';
-    return <span className="soft">{tr('banner_allergy_' + (stated.length > 0 ? answer : 'unknown'))}</span>;
+    return <span className="soft">{tr(`banner_allergy_${stated.length > 0 ? answer : 'unknown'}`)}</span>;
   }
   return (
     <span className="badge tone-bad banner-allergy">
@@ -58,7 +61,7 @@ export function PatientBanner({exam, children}: {exam: Card | Exam; children?: R
         <div>
           <Urgency value={exam.urgency} />
           <b className="number">{exam.exam}</b>
-          {exam.parent && <b className="purpose">{tr('purpose_' + exam.purpose)}</b>}
+          {exam.parent && <b className="purpose">{tr(`purpose_${exam.purpose ?? ''}`)}</b>}
           {/* The protocol may differ from the request, for example by its injection. */}
           <span>{exam.protocol ? tr('banner_requested', examName(exam)) : examName(exam)}</span>
           {withheld && <span className="warn">{tr('exam_side_withheld')}</span>}

@@ -4,23 +4,35 @@ import type {MouseEvent} from 'react';
 
 import {download} from '../common/address';
 import {currentBoard} from '../common/boards';
-import {addTexts, tr} from '../common/labels';
+import {addTexts, tr, type LabelKey} from '../common/labels';
 import {call, withReason} from '../common/link';
 import {useAction} from '../design/controls';
 import {Icon} from '../design/icons';
 
-addTexts({pdf_print: ['Imprimer', 'Print'], pdf_download: ['Télécharger le PDF', 'Download the PDF']});
+const texts = addTexts({
+  pdf_print: ['Imprimer', 'Print'],
+  pdf_download: ['Télécharger le PDF', 'Download the PDF'],
+});
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 /** @param version none: the newest; 0: the last preliminary report */
 function reportPdfPath(exam: string, version?: number) {
-  return `exams/${encodeURIComponent(exam)}/report.pdf${version === undefined ? '' : '?version=' + version}`;
+  const path = `exams/${encodeURIComponent(exam)}/report.pdf` as const;
+  return version === undefined ? path : (`${path}?version=${version}` as const);
 }
 
 const openedPdfMs = 600_000;
 
 /** A link cannot send the header with the reason, so the page fetches the file itself. */
-async function fetchPdf(path: string, name: string, isPrinted: boolean) {
-  const pdf = await call<Blob>(path);
+async function fetchPdf(
+  path: ReturnType<typeof reportPdfPath>,
+  name: string,
+  isPrinted: boolean,
+  reason?: string,
+) {
+  const pdf = await call(withReason(path, reason));
   if (isPrinted) {
     const url = URL.createObjectURL(pdf);
     setTimeout(() => URL.revokeObjectURL(url), openedPdfMs);
@@ -49,14 +61,14 @@ interface ReportPdfButtonsProps {
 export function ReportPdfButtons({exam, version, reason, isCompact, onOpen}: ReportPdfButtonsProps) {
   const path = reportPdfPath(exam, version);
   const [state, run] = useAction();
-  const link = (key: string) => ({
+  const link = (key: LabelKey) => ({
     href: '/api/v1/' + path,
     onClick: (event: MouseEvent) => {
       onOpen?.();
       if (!reason) return;
       event.preventDefault();
       const name = `compte-rendu-${exam}-${version ? 'v' + version : 'preliminaire'}.pdf`;
-      run(() => fetchPdf(withReason(path, reason), name, key === 'pdf_print'));
+      run(() => fetchPdf(path, name, key === 'pdf_print', reason));
     },
     className: isCompact ? 'button quiet small icon-only' : 'button small',
     ...(isCompact && {title: tr(key), 'aria-label': `${tr(key)} ${exam}`}),

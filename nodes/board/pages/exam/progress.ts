@@ -7,7 +7,7 @@ import {durationText} from '../common/time';
 import type {Exam, Row} from '../common/types';
 import type {Tone} from '../design/layout';
 
-addTexts({
+const texts = addTexts({
   deadline_left: ['À signer dans', 'Due in'],
   deadline_over: ['En retard de', 'Overdue by'],
   exam_unopened: ['signé, pas encore ouvert par l’hôpital', 'signed, not yet opened by the hospital'],
@@ -18,6 +18,9 @@ addTexts({
   ago_months: ['il y a {0} mois', '{0} months ago'],
   ago_years: ['il y a {0} ans', '{0} years ago'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 type Known = Row & Partial<Exam>;
 
@@ -38,11 +41,11 @@ export function lacksImages(exam: Known) {
 
 /** Where an exam stands, for its hospital. */
 export const progressText = (exam: Known) =>
-  tr(lacksImages(exam) ? 'exam_no_images' : 'progress_' + exam.state);
+  tr(lacksImages(exam) ? 'exam_no_images' : `progress_${exam.state}`);
 
 /** The exam of a hospital without a feed is DELIVERED before anybody there has seen its report. */
 export function stateLabel({state, unopened}: Known) {
-  return tr(state === 'DELIVERED' && unopened ? 'exam_unopened' : 'state_' + state);
+  return tr(state === 'DELIVERED' && unopened ? 'exam_unopened' : `state_${state}`);
 }
 
 interface TimelineRow extends TimelineItem {

@@ -23,7 +23,7 @@ import {PatientBanner} from './patient_banner';
 import {breakable} from './report_text';
 import {useOtherViewed} from './viewer_windows';
 
-addTexts({
+const labels = addTexts({
   back_title: ['Relecture avant signature', 'Read back before signing'],
   sign_now: ['Signer et envoyer', 'Sign and send'],
   countersign_now: ['Contresigner et envoyer', 'Countersign and send'],
@@ -103,6 +103,9 @@ addTexts({
     'Your answer is shown in exam {1} to the person who asked. It does not become the report and is not sent to {0}.',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof labels> {}
+}
 
 export const reportBytes = 32768;
 const criticalBytes = 128;
@@ -117,11 +120,13 @@ export function isOpinion(exam: Card | Exam, kind: string) {
 }
 
 function destination(exam: Card | Exam, kind: string) {
-  if (kind === 'countersign')
-    return tr('goes_' + ((exam as Exam).countersign?.kind ?? 'final'), placeName(exam.establishment));
+  if (kind === 'countersign') {
+    const result: string = (exam as Exam).countersign?.kind ?? 'final';
+    return tr(`goes_${result}`, placeName(exam.establishment));
+  }
   const child = isOpinion(exam, kind) ? 'opinion' : 'replacement';
   const labelKey = exam.parent && kind === 'final' ? child : kind;
-  return tr('goes_' + labelKey, placeName(exam.establishment), exam.parent || '');
+  return tr(`goes_${labelKey}`, placeName(exam.establishment), exam.parent || '');
 }
 
 /** With these codes, no centre can read a text back. */
@@ -141,7 +146,7 @@ function useDecoded(props: ReadBackProps, basis: string): Decoding {
     let timer = 0;
     let isWanted = true;
     const ask = () =>
-      call<Decoded>(`exams/${exam.exam}/read-back`, question).then(
+      call(`exams/${exam.exam}/read-back`, question).then(
         (decoded) => isWanted && setReply({question, decoded}),
         (error) => {
           if (!isWanted) return;
@@ -231,7 +236,7 @@ export function ReadBack(props: ReadBackProps) {
   const exam = details || props.exam;
   const unread = unreadFor('reader', details?.messages ?? []).pop()?.message;
   const answers = (exam as Exam).opinions?.filter((one) => one.unread_by).length || 0;
-  const isScanning = !!exam.flags?.includes('in_progress');
+  const isScanning = exam.flags.includes('in_progress');
   const [sideRefusals, setSideRefusals] = useState(0);
   const basis = [exam.side, exam.modality, exam.revision, isScanning, unread, answers, sideRefusals].join();
   const {decoded, error, isUnavailable} = useDecoded(props, basis);
@@ -280,7 +285,7 @@ export function ReadBack(props: ReadBackProps) {
   const labelOf = (warning: string) => {
     if (warning === 'other_viewer') return `${tr('viewer_other', viewed)} ${tr('viewer_checked')}`;
     const question = decoded?.questions?.[warning];
-    if (!question) return tr('confirm_' + warning);
+    if (!question) return tr(`confirm_${warning}`);
     return tr('back_confirm', question.charAt(0).toUpperCase() + breakable(question.slice(1)));
   };
   const send = () => {
@@ -304,7 +309,7 @@ export function ReadBack(props: ReadBackProps) {
     run(() => props.onSend(fields, warnings.includes('critical_lost')).catch(askAgain));
   };
   const sendLabel = tr(
-    ['preliminary', 'countersign', 'confirmation'].includes(kind) ? kind + '_now' : 'sign_now',
+    kind === 'preliminary' || kind === 'countersign' || kind === 'confirmation' ? `${kind}_now` : 'sign_now',
   );
   useKeys([{key: submitKey, label: sendLabel, run: send}]);
   // Beside the button, and not under a text that may be longer than the screen.

@@ -5,7 +5,7 @@ import {addTexts, tr} from '../common/labels';
 import type {Report} from '../common/types';
 import {Line} from '../design/layout';
 
-addTexts({
+const texts = addTexts({
   report_split: [
     'LU PAR RÉGIONS : chaque conclusion ne vaut que pour sa région.',
     'READ BY REGION: each conclusion covers only its own region.',
@@ -25,6 +25,9 @@ addTexts({
   corrected_removed: ['Supprimé', 'Removed'],
   corrected_added: ['Ajouté', 'Added'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 /** Lets pasted text wrap between words, as in the PDF. "34 mm" keeps its no-break space. */
 export const breakable = (text: string) =>
@@ -33,7 +36,7 @@ export const breakable = (text: string) =>
 function Wording({label, runs, Mark}: {label: string; runs: TextRun[]; Mark: 'del' | 'ins'}) {
   if (runs.length === 0) return null;
   return (
-    <Line label={tr('corrected_' + label)}>
+    <Line label={tr(`corrected_${label}`)}>
       {runs.map(({text, changed}, index) => (changed ? <Mark key={index}>{text}</Mark> : text))}
     </Line>
   );

@@ -156,7 +156,7 @@ export function Reports({
           {revisionKinds(exam).map((one) => (
             <Button
               key={one}
-              label={tr('add_' + one)}
+              label={tr(`add_${one}`)}
               kind={one === 'withdrawal' ? 'quiet' : 'plain'}
               isSmall
               isPressed={one === kind}

@@ -5,7 +5,7 @@ import type {Exam} from '../common/types';
 
 export type Form = {[key: string]: string};
 
-addTexts({
+const texts = addTexts({
   request_side_: ['sans objet', 'not applicable'],
   request_side_left: ['gauche', 'left'],
   request_side_right: ['droit', 'right'],
@@ -14,12 +14,15 @@ addTexts({
   request_unit_unknown: ['inconnue', 'unknown'],
   request_implant: ['Implant, pacemaker', 'Implant, pacemaker'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 const units = ['µmol/L', 'mg/L', 'mg/dL'];
-const texts = ['question', 'history', 'allergy', 'pregnancy', 'implant', 'precaution', 'weight'];
+const textFields = ['question', 'history', 'allergy', 'pregnancy', 'implant', 'precaution', 'weight'];
 
 export const sideOptions = (): [string, string][] =>
-  ['', 'left', 'right', 'both'].map((one) => [one, tr('request_side_' + one)]);
+  ['', 'left', 'right', 'both'].map((one) => [one, tr(`request_side_${one}`)]);
 
 export const unitOptions = (): [string, string][] =>
   units.concat('').map((one) => [one, one || tr('request_unit_unknown')]);
@@ -29,7 +32,7 @@ export const unitOf = (form: Form) => (form.creatinine_unit === undefined ? unit
 /** The clinical fields as `POST requests` takes them. */
 export function clinicalFields(form: Form): Form {
   const fields = Object.fromEntries(
-    texts.concat('side', 'creatinine').map((key) => [key, (form[key] || '').trim()]),
+    textFields.concat('side', 'creatinine').map((key) => [key, (form[key] || '').trim()]),
   );
   const isBareNumber = /^[<>~]?\s*\d+([.,]\d+)?$/.test(fields.creatinine);
   return isBareNumber ? {...fields, creatinine_unit: unitOf(form)} : fields;
@@ -43,7 +46,7 @@ export function clinicalFieldsOf(exam: Exam): Form {
       .filter((one) => one.code === code)
       .map((one) => one.text)
       .join(code === 'question' ? '\n' : ' ; ');
-  const form = Object.fromEntries(texts.concat('creatinine').map((code) => [code, textOf(code)]));
+  const form = Object.fromEntries(textFields.concat('creatinine').map((code) => [code, textOf(code)]));
   // The text has its own unit, and the next value may be in the same one: none is assumed.
   if (form.creatinine) form.creatinine_unit = '';
   return {...form, side: exam.side ?? ''};

@@ -9,7 +9,7 @@ import {Signal, useSignal} from '../common/signal';
 import {useIsVisible} from '../common/visibility';
 import {announce, withdraw} from '../design/notices';
 
-addTexts({
+const texts = addTexts({
   request_awaited: [
     'Envoi en cours : saisie bloquée. Complétez l’examen ensuite, ou téléphonez.',
     'Sending: the form is locked. Add to the exam afterwards, or phone.',
@@ -17,6 +17,9 @@ addTexts({
   request_not_sent: ['DEMANDE NON ENVOYÉE', 'REQUEST NOT SENT'],
   request_unconfirmed: ['DEMANDE NON CONFIRMÉE', 'REQUEST NOT CONFIRMED'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 /** After this long, the person may have turned away from the form. */
 const watchedMs = 5000;

@@ -159,7 +159,7 @@ export function Revision({exam, link, onDone, kind, onClose}: RevisionProps & {k
         </div>
       )}
       <Field
-        label={tr('revise_' + kind)}
+        label={tr(`revise_${kind}`)}
         value={text}
         onChange={edit}
         isLong

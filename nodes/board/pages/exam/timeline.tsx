@@ -53,8 +53,8 @@ interface RoutingProps {
 }
 
 export function Routing({exam, link, viewer = '', reason}: RoutingProps) {
-  const path = withReason('why/' + exam.exam, reason);
-  const [why, again] = useReply<Why>(link, path, (event) => event.exam === exam.exam);
+  const path = withReason(`why/${exam.exam}`, reason);
+  const [why, again] = useReply(link, path, (event) => event.exam === exam.exam);
   const isOutdated = !!why && why.state !== exam.state;
   useEffect(() => {
     if (isOutdated) again();
@@ -70,7 +70,7 @@ export function Routing({exam, link, viewer = '', reason}: RoutingProps) {
 
 // The reply of `GET why/NUMBER`, as sentences. The room has made the decision; this only words it.
 
-addTexts({
+const texts = addTexts({
   why_waits: [
     'L’examen attend un radiologue depuis {0}.',
     'The exam has been waiting for a reader since {0}.',
@@ -121,6 +121,9 @@ addTexts({
   why_excluded: ['Non retenu ({0}) : {1}.', 'Not chosen ({0}): {1}.'],
   why_eligible: ['Peut le lire : {1}.', 'Can read it: {1}.'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 const terms = ['skill', 'continuity', 'territory', 'idle', 'fairness', 'fatigue', 'balance'] as const;
 const namesMax = 5;
@@ -128,19 +131,19 @@ const namesMax = 5;
 function readerSentences(readers: Record<string, string[]>) {
   return Object.entries(readers).map(([filter, names]) => {
     const listed = names.slice(0, namesMax).join(', ') + (names.length > namesMax ? '…' : '');
-    return tr(filter === 'eligible' ? 'why_eligible' : 'why_excluded', tr('filter_' + filter), listed);
+    return tr(filter === 'eligible' ? 'why_eligible' : 'why_excluded', tr(`filter_${filter}`), listed);
   });
 }
 
 /** @param you `_you` if the sentences address the chosen reader */
 function choiceSentences({reader, by_reader, waiting, candidates}: RoutingDecision, you: string) {
-  if (by_reader) return [tr('why_free' + you, reader), trCount('why_first', Math.max(waiting, 1))];
+  if (by_reader) return [tr(`why_free${you}`, reader), trCount('why_first', Math.max(waiting, 1))];
   const [first, second] = candidates;
-  if (!second) return [tr('why_only' + you, reader)];
+  if (!second) return [tr(`why_only${you}`, reader)];
   // The lowest score wins.
-  const advantages = terms.filter((term) => first[term] < second[term]).map((term) => tr('why_' + term));
+  const advantages = terms.filter((term) => first[term] < second[term]).map((term) => tr(`why_${term}`));
   const comparison = first.total === second.total ? 'why_tie' : 'why_advantages';
-  return [tr('why_best' + you, reader), tr(comparison, second.reader, advantages.join(', '))];
+  return [tr(`why_best${you}`, reader), tr(comparison, second.reader, advantages.join(', '))];
 }
 
 /** @param viewer the logged-in person's name, or empty */
@@ -156,11 +159,11 @@ export function whySentences(why: Why, viewer: string): string[] {
     ].filter(Boolean);
   }
   const decision = decisions[decisions.length - 1];
-  if (!decision || why.since) return [tr('why_unassigned', tr('state_' + why.state))];
+  if (!decision || why.since) return [tr('why_unassigned', tr(`state_${why.state}`))];
   const you = decision.reader === viewer ? '_you' : '';
   const choice = directed
     ? [
-        tr('why_directed' + you, decision.reader, directed.by),
+        tr(`why_directed${you}`, decision.reader, directed.by),
         directed.reason && tr('why_reason', directed.reason),
       ]
     : choiceSentences(decision, you);

@@ -3,7 +3,7 @@
 
 import {useEffect, useState, type ReactNode} from 'react';
 
-import {tr} from '../common/labels';
+import {tr, type LabelKey} from '../common/labels';
 import type {Link} from '../common/link';
 import {useExam, usePolling} from '../common/queries';
 import {isOneOf} from '../common/states';
@@ -26,7 +26,7 @@ import {Reports} from './reports';
 import {Deadline} from './timeline';
 import {useViewerClosing} from './viewer_windows';
 
-const refusalTexts: Record<string, string> = {erased: 'exam_erased', unknown_exam: 'exam_unknown'};
+const refusalTexts: Record<string, LabelKey> = {erased: 'exam_erased', unknown_exam: 'exam_unknown'};
 
 type ExamAccess = ReturnType<typeof useExamAccess>;
 
@@ -60,7 +60,7 @@ function Standing({exam}: {exam: Exam}) {
       <span className="soft">{[exam.reader, hasReason && reasonText(exam)].filter(Boolean).join(' · ')}</span>
       <Flags exam={exam} />
       {exam.tasks.map(({task}) => (
-        <Badge key={task} tone="warn">{`${tr('exam_tasks')} : ${tr('task_' + task)}`}</Badge>
+        <Badge key={task} tone="warn">{`${tr('exam_tasks')} : ${tr(`task_${task}`)}`}</Badge>
       ))}
     </div>
   );

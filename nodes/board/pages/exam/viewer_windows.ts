@@ -149,7 +149,7 @@ export function useViewerClosing(consulted?: string) {
 export function useOtherViewed(exam: string) {
   useSignal(changed);
   useEffect(() => onWindow(['storage'], ({key}) => key?.startsWith(prefix) && changed.emit()), []);
-  const examOf = (key: string) => localStorage.getItem(key);
+  const examOf = (key: string) => localStorage.getItem(key) ?? '';
   const all = Object.keys(localStorage).filter((key) => key.startsWith(prefix) && examOf(key) !== exam);
   const escaped = all.filter((key) => !windows.some((one) => one.isSteered() && one.key() === key));
   const listed = (keys: string[]) => [...new Set(keys.map(examOf))].sort().slice(-listedMax).join(', ');

@@ -208,7 +208,7 @@ function Legend({state}: {state: FederationState}) {
         <LegendItem className="key-line active p0" text={tr('federation_key_including', 'P0')} />
         <LegendItem className="key-line" text={tr('federation_key_recent', state.recent_minutes)} />
         {READER_KINDS.map((kind) => (
-          <LegendItem key={kind} className={'key-dot reader-' + kind} text={tr('federation_key_' + kind)} />
+          <LegendItem key={kind} className={'key-dot reader-' + kind} text={tr(`federation_key_${kind}`)} />
         ))}
       </ul>
       <p>{tr('federation_note')}</p>

@@ -40,7 +40,7 @@ function useFeed(): Feed {
         if (state) setLast({state, at});
         setRefusal(error);
       };
-      call<FederationState>('federation').then(
+      call('federation').then(
         (state) => settle(state, null),
         (error) => settle(null, error),
       );
@@ -134,7 +134,7 @@ function Latest({state}: {state: FederationState}) {
             </span>
             <Route state={state} step={step} />
             <span className={step.step === 'signed' ? 'good' : 'soft'}>
-              {tr('federation_step_' + step.step)}
+              {tr(`federation_step_${step.step}`)}
             </span>
           </li>
         ))}

@@ -1,6 +1,6 @@
 import {addTexts} from '../common/labels';
 
-addTexts({
+const texts = addTexts({
   federation_summary: ['{0} centres en service sur {1}', '{0} of {1} centres in service'],
   federation_summary_one: ['{0} centre en service sur {1}', '{0} of {1} centres in service'],
   federation_readers: ['{0} radiologues connectés', '{0} radiologists logged in'],
@@ -140,3 +140,6 @@ addTexts({
   federation_local: ['{0}, sur place', '{0}, locally'],
   federation_read_in: ['lu à', 'read in'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}

@@ -19,7 +19,7 @@ function Card({row, dutyHead, note}: {row: ListedProblem; dutyHead: string; note
   return (
     <li className={'tone-' + tones[row.severity]} data-kind={row.kind}>
       <p>
-        <Badge tone={tones[row.severity]}>{tr('problems_' + row.severity)}</Badge>{' '}
+        <Badge tone={tones[row.severity]}>{tr(`problems_${row.severity}`)}</Badge>{' '}
         {row.urgency?.toUpperCase()} <small>{note}</small>
       </p>
       <h3>
@@ -27,7 +27,7 @@ function Card({row, dutyHead, note}: {row: ListedProblem; dutyHead: string; note
         {row.until && ` (${dayAndTime(row.until)})`}
       </h3>
       <p>{row.step.split('`').map((part, i) => (i % 2 ? <code key={i}>{part}</code> : part))}</p>
-      <p>{tr('problems_call_' + row.role, dutyHead && ` (${dutyHead})`)}</p>
+      <p>{tr(`problems_call_${row.role}`, dutyHead && ` (${dutyHead})`)}</p>
       {row.phone && (
         <p>
           {row.subject} <Phone number={row.phone} />
@@ -43,7 +43,7 @@ export function Problems() {
   const [{list, askedAt}, setLast] = useState({list: null as ProblemList | null, askedAt: Date.now()});
   const ask = () => {
     const at = Date.now();
-    call<ProblemList>('problems?' + new URLSearchParams({alert})).then(
+    call(`problems?${new URLSearchParams({alert})}`).then(
       (reply) => setLast({list: reply, askedAt: at}),
       () => {}, // the list becomes outdated
     );

@@ -42,10 +42,10 @@ export function warningOf({state, ageMs, refusal}: Feed): Warning | null {
   const server = centreName(state, state.served_by);
   const problem = state.centres.find((centre) => centre.site === state.served_by)?.service_problem ?? '';
   if (!state.in_service && ownProblems.includes(problem))
-    return outdated(tr('federation_out_of_service', server.toUpperCase(), tr('federation_state_' + problem)));
+    return outdated(tr('federation_out_of_service', server.toUpperCase(), tr(`federation_state_${problem}`)));
   const local = state.local_room;
-  if (local?.state === 'open' && !state.in_service)
-    return outdated(tr('federation_alone', server.toUpperCase(), clock(local.since ?? ''), local.exams ?? 0));
+  if (local.state === 'open' && !state.in_service)
+    return outdated(tr('federation_alone', server.toUpperCase(), clock(local.since), local.exams));
   if (!state.in_service) return outdated(tr('federation_cut_off', server.toUpperCase()));
   const home = state.centres.find((centre) => centre.site === state.home);
   if (!home || home.in_service) return null;
@@ -71,7 +71,7 @@ function linkText(state: FederationState, {site, round_trip_ms: ms, via}: Federa
 /** A node that is cut off cannot tell whether the others work. */
 export function centreStatus(state: FederationState, centre: FederationCentre): CentreStatus {
   const isKnown = state.in_service || centre.site === state.served_by;
-  const local = (centre.site === state.served_by && state.local_room?.state) || 'closed';
+  const local = (centre.site === state.served_by && state.local_room.state) || 'closed';
   const [key, tone]: [string, Tone] =
     local !== 'closed'
       ? ['local_' + local, local === 'awaiting' ? 'bad' : 'warn']
@@ -84,7 +84,7 @@ export function centreStatus(state: FederationState, centre: FederationCentre): 
             : ['in_service', 'good'];
   return {
     name: centreName(state, centre.site),
-    text: tr('federation_state_' + key),
+    text: tr(`federation_state_${key}`),
     tone,
     isLeader: state.in_service && centre.is_leader,
     link: linkText(state, centre),

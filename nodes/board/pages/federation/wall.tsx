@@ -6,7 +6,7 @@
 import {useEffect, useState} from 'react';
 
 import {setScreenTitle} from '../common/alarms';
-import {tr} from '../common/labels';
+import {tr, type LabelKey} from '../common/labels';
 import {call, type Refused} from '../common/link';
 import {Button, useAction} from '../design/controls';
 import {Icon} from '../design/icons';
@@ -23,7 +23,7 @@ async function lockLogin() {
 }
 
 export function Wall() {
-  const [outcome, setOutcome] = useState('');
+  const [outcome, setOutcome] = useState<LabelKey | ''>('');
   const [locking, run] = useAction();
   useEffect(() => setScreenTitle(`${tr('section_federation')} · Vigie`));
   const lock = () => run(() => lockLogin().then(setOutcome));

@@ -76,11 +76,11 @@ export function ExamRecord({link, exam, phone, onConfirmed, onClose, onAdd}: Exa
     onConfirmed(text);
     onClose();
   };
-  const onDone = (name: ActionName, {urgency}: Values) =>
+  const onDone = (name: string, {urgency}: Values) =>
     finish(
       urgency
-        ? `${nameOf(exam)} : ${tr('hospital_raised_' + urgency, phone)}`
-        : tr('hospital_done_' + name, nameOf(exam)),
+        ? `${nameOf(exam)} : ${tr(`hospital_raised_${urgency}`, phone)}`
+        : tr(`hospital_done_${name}`, nameOf(exam)),
     );
   const start = (action: Action) =>
     action.name === 'record_dose'

@@ -2,7 +2,7 @@
 
 import {useEffect, useState, type FormEvent} from 'react';
 
-import {actionOf, offers} from '../actions/actions';
+import {actionOf, commandOf, offers} from '../actions/actions';
 import {FormDialog} from '../actions/form_dialog';
 import {tr, trCount} from '../common/labels';
 import {command, type Link} from '../common/link';
@@ -60,8 +60,8 @@ function useDose(exam: HospitalExam) {
   };
   /** Sends the dose alone, and resolves to the confirmation. */
   const send = async (link: Link) => {
-    const name = actionOf(exam, 'record_dose')?.command ?? 'record_dose';
-    await command(name, link.role, {exam: exam.exam, dose: text});
+    const action = actionOf(exam, 'record_dose');
+    await command(action ? commandOf(action) : 'record_dose', link.role, {exam: exam.exam, dose: text});
     finish();
     return tr('making_dose_saved', nameOf(exam));
   };

@@ -2,7 +2,7 @@
 
 import {useEffect, useState} from 'react';
 
-import {actionOf, commandFields, offers} from '../actions/actions';
+import {actionOf, commandFields, commandOf, offers} from '../actions/actions';
 import type {ActionName} from '../common/api_types';
 import {buttonOf, useKeys, type Shortcut} from '../common/keys';
 import {tr} from '../common/labels';
@@ -45,7 +45,7 @@ function ProtocolCard({exam, name, isNew}: {exam: HospitalExam; name?: string; i
       <small>{tr('field_protocol')}</small>{' '}
       {isNew && version > 1 && <Badge tone="warn">{tr('making_changed', version)}</Badge>}{' '}
       {exam.age_class && exam.age_class !== 'adult' && (
-        <Badge tone="warn">{tr('age_' + exam.age_class)}</Badge>
+        <Badge tone="warn">{tr(`age_${exam.age_class}`)}</Badge>
       )}
       <b title={exam.protocol}>{name ?? (exam.protocol || tr('making_no_protocol'))}</b>
       {exam.instructions && (
@@ -111,7 +111,7 @@ export function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, on
 
   const send = async (name: ActionName) => {
     const action = actionOf(exam, name);
-    if (action) await command(action.command, link.role, commandFields(action, exam.exam));
+    if (action) await command(commandOf(action), link.role, commandFields(action, exam.exam));
   };
   const acknowledge = () => {
     onSeen(protocolKey(exam));

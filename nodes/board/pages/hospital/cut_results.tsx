@@ -4,7 +4,7 @@
 import {useContext, useEffect, useRef, useState} from 'react';
 
 import {useAlarm} from '../common/alarms';
-import type {CriticalResults, ExamList, FederationState, StoredExams} from '../common/api_types';
+import type {CriticalResults} from '../common/api_types';
 import {callAt, currentBoard, otherBoards, type Board} from '../common/boards';
 import {placeName, tr} from '../common/labels';
 import type {Link} from '../common/link';
@@ -33,10 +33,9 @@ const roomAt = (board: Board, link: Link) => (link.state.majority && !isCurrent(
 
 /** @param shown These stay after their acknowledgement, and when a query fails. */
 async function resultsAt(board: Board, link: Link, shown: Found[]): Promise<Found[]> {
-  const ask = <T,>(path: string) => callAt<T>(board, path);
   const [stored, tasks] = await Promise.all([
-    ask<StoredExams>('stored-reports').catch(() => null),
-    isCurrent(board) ? null : ask<ExamList>('exams?of=tasks' + roomAt(board, link)).catch(() => null),
+    callAt(board, 'stored-reports').catch(() => null),
+    isCurrent(board) ? null : callAt(board, `exams?of=tasks${roomAt(board, link)}`).catch(() => null),
   ]);
   const texts = new Map(stored?.exams.map((one) => [one.exam, one.reports.map(asStored)]));
   const critical = tasks?.exams.filter((row) => row.flags.includes('critical')) ?? [];
@@ -48,7 +47,7 @@ async function resultsAt(board: Board, link: Link, shown: Found[]): Promise<Foun
   const load = async (number: string) => {
     const before = shown.filter((one) => one.exam.exam === number);
     if (!stored && before[0]?.isStored) return before;
-    return ask<Exam>(`exams/${number}?role=${link.role}`).then(
+    return callAt(board, `exams/${number}?role=${link.role}`).then(
       (exam) => {
         const reports = [...exam.reports, ...(texts.get(number) ?? [])];
         return [{board, exam: {...exam, reports}, isStored: texts.has(number)}];
@@ -69,7 +68,7 @@ function useLockedAlarm(link: Link, shown: Need[], isCut: (board: Board) => bool
   const revised = useRef(new Set<string | undefined>());
   const keyOf = (board: Board, query: string) => `${board.url} ${query === 'of=stored'}`;
   const ask = (board: Board, query: string) =>
-    callAt<CriticalResults>(board, 'critical-results?' + query).then(
+    callAt(board, `critical-results?${query}`).then(
       ({results}) => setFound((all) => ({...all, [keyOf(board, query)]: results})),
       () => {}, // what was found goes on ringing
     );
@@ -101,11 +100,7 @@ export function useCutResults(link: Link, exams: HospitalExam[], needs: Need[], 
   const [found, setFound] = useState<Record<string, Found[]>>({});
   const asking = useRef(new Set<string>());
   // A hospital gets no event about centres.
-  const [federation, again] = useReply<FederationState>(
-    link,
-    otherBoards()[0] ? 'federation' : '',
-    () => false,
-  );
+  const [federation, again] = useReply(link, otherBoards()[0] ? 'federation' : '', () => false);
   usePolling(again, 10000);
   const results = Object.values(found)
     .flat()
@@ -155,7 +150,7 @@ export function CutCard({link, result: {board, exam, key, kind, isStored, isNote
       data-exam={exam.exam}
       data-can-wait={isNoted || kind === 'report' || undefined}
       data-region="cut-result">
-      <CardHeader title={tr(kind === 'report' ? 'hospital_report' : 'hospital_need_' + kind)} exam={exam} />
+      <CardHeader title={tr(kind === 'report' ? 'hospital_report' : `hospital_need_${kind}`)} exam={exam} />
       <details open={!isNoted}>
         <summary>
           {tr(isCurrent(board) ? 'hospital_cut_here' : 'hospital_cut_from', placeName(board.site))}

@@ -91,7 +91,7 @@ export function withoutOutdatedTexts<T extends HospitalExam>(exam: T): T {
     dropped_passages: [],
   };
   const {reports, critical_result} = exam;
-  const marks = critical_result?.marks?.map((one) => ({...one, text: '', outdated: true}));
+  const marks = critical_result?.marks.map((one) => ({...one, text: '', outdated: true})) ?? [];
   return {
     ...exam,
     outdated_report: true,

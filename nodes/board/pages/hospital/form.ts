@@ -72,7 +72,7 @@ export function missing(form: Form, isBirthRefused = false): string[] {
     !has('phone') && 'phone',
   ]
     .filter(Boolean)
-    .map((one) => tr('hospital_missing_' + one));
+    .map((one) => tr(`hospital_missing_${one}`));
 }
 
 /** A typed procedure replaces the choice's wording, unless that says more than a modality and a region. */

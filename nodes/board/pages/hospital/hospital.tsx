@@ -210,7 +210,7 @@ export function Hospital(props: ScreenProps) {
 function alarmsOf({kind, key, exam, isNoted}: Need, openedAt: number): Alarm[] {
   const isArrival = kind === 'report' || kind === 'second';
   if (isNoted || (isArrival && Date.parse(since(exam)) < openedAt)) return [];
-  const title = tr('hospital_need_' + kind);
+  const title = tr(`hospital_need_${kind}`);
   const isOnce = exam.alert === 'chime' && kind !== 'outdated';
   return [{key, title, exam: exam.exam, patient: nameOf(exam), isVital: exam.alert === 'alarm', isOnce}];
 }
@@ -219,7 +219,7 @@ function cutAlarmOf({kind, key, exam}: Need): Alarm {
   const isVital = kind === 'critical' || kind === 'withdrawn';
   return {
     key,
-    title: tr('hospital_need_' + kind),
+    title: tr(`hospital_need_${kind}`),
     exam: exam.exam,
     patient: nameOf(exam),
     isVital,

@@ -2,7 +2,7 @@
 
 import {addTexts} from '../common/labels';
 
-addTexts({
+const texts = addTexts({
   // The tables.
   hospital_under_way: ['Examens en cours', 'Exams in progress'],
   hospital_none_under_way: ['Aucun examen en cours', 'No exam in progress'],
@@ -276,3 +276,6 @@ addTexts({
   making_over: ['Cet examen n’est plus à réaliser : {0}', 'This exam is no longer to be performed: {0}'],
   making_go_on: ['Examen suivant', 'Next exam'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}

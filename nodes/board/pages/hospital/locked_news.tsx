@@ -4,7 +4,7 @@ import {useContext, useRef} from 'react';
 
 import {useAlarm} from '../common/alarms';
 import type {Alert, HospitalAlerts} from '../common/api_types';
-import {tr} from '../common/labels';
+import {tr, type LabelKey} from '../common/labels';
 import type {Link} from '../common/link';
 import {usePolling, useReply} from '../common/queries';
 import type {Row} from '../common/types';
@@ -15,14 +15,14 @@ import {concernsHospital} from './use_exams';
 type Props = {link: Link; exams: Row[]};
 type Latest = HospitalAlerts['exams'][number];
 /** The key of its title, and how it sounds. */
-type News = [string, Alert | undefined] | null;
+type News = [LabelKey, Alert | undefined] | null;
 
 const toPerform = ['PROTOCOLLED', 'ACQUIRING'];
 const signed = ['VALIDATED', 'DELIVERED', 'CLOSED'];
-const requesterNeeds: Record<string, string> = {
-  NEEDS_INFO: 'question',
-  REFUSED: 'refused',
-  CANCELLED: 'cancelled',
+const requesterNeeds: Record<string, LabelKey> = {
+  NEEDS_INFO: 'hospital_need_question',
+  REFUSED: 'hospital_need_refused',
+  CANCELLED: 'hospital_need_cancelled',
 };
 
 function technologistNews({state, alert}: Latest, known?: Row): News {
@@ -33,8 +33,7 @@ function technologistNews({state, alert}: Latest, known?: Row): News {
 }
 
 function requesterNews({state, alert, result_index}: Latest, known?: Row): News {
-  if (state in requesterNeeds)
-    return state === known?.state ? null : ['hospital_need_' + requesterNeeds[state], alert];
+  if (state in requesterNeeds) return state === known?.state ? null : [requesterNeeds[state], alert];
   const isSameText = result_index === known?.result_index;
   if (state === 'PRELIMINARY')
     return state === known?.state && isSameText ? null : ['hospital_need_report', alert];
@@ -53,8 +52,7 @@ function newsOf(role: string, latest: Latest, known?: Row): News {
 
 /** Renders nothing. */
 function Alarms({link, exams}: Props) {
-  const path = 'hospital-alerts?role=' + link.role;
-  const [reply, again] = useReply<HospitalAlerts>(link, path, ({exam}) => !!exam);
+  const [reply, again] = useReply(link, `hospital-alerts?role=${link.role}`, ({exam}) => !!exam);
   const known = new Map(exams.map((one) => [one.exam, one]));
   const all = (reply?.exams ?? []).filter(concernsHospital).flatMap((one) => {
     const news = newsOf(link.role, one, known.get(one.exam));

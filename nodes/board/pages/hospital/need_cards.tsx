@@ -1,6 +1,6 @@
 // The cards at the top of the hospital's screen, one for each item that needs action.
 
-import {useRef, type FormEvent, type ReactNode} from 'react';
+import {useRef, type FormEvent, type ReactElement, type ReactNode} from 'react';
 
 import {tr} from '../common/labels';
 import {command, type Link} from '../common/link';
@@ -79,7 +79,7 @@ function Critical({link, need: {exam}, onSeen, children}: BodyProps) {
 
 /** It stays until the new report arrives; noting it only ends the alarm. */
 function Withdrawn({need: {exam, key, isNoted, replacement}, phone, onSeen, children}: BodyProps) {
-  const progress = replacement && joined(tr('progress_' + replacement.state), replacement.reader);
+  const progress = replacement && joined(tr(`progress_${replacement.state}`), replacement.reader);
   return (
     <>
       <p className="hospital-question">{tr('hospital_withdrawn_how')}</p>
@@ -178,7 +178,7 @@ function Ended({need: {exam, key}, phone, onSeen, children}: BodyProps) {
   );
 }
 
-const cards: Record<NeedKind, {Body: (props: BodyProps) => JSX.Element; tone: Tone}> = {
+const cards: Record<NeedKind, {Body: (props: BodyProps) => ReactElement; tone: Tone}> = {
   critical: {Body: Critical, tone: 'bad'},
   withdrawn: {Body: Withdrawn, tone: 'bad'},
   superseded: {Body: Superseded, tone: 'bad'},
@@ -198,8 +198,8 @@ function NeedCard({onOpen, ...props}: NeedProps & {onOpen: (exam: HospitalExam) 
   const {Body, tone} = cards[kind];
   const change = kind === 'critical' && changeOf(lastReport(exam));
   const title = joined(
-    tr('hospital_need_' + (isHandedOver(exam) ? 'given' : kind)),
-    change && tr('hospital_need_' + change),
+    tr(`hospital_need_${isHandedOver(exam) ? 'given' : kind}`),
+    change && tr(`hospital_need_${change}`),
   );
   return (
     <article

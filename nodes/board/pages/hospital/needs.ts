@@ -77,7 +77,7 @@ export function textKey(exam: HospitalExam, report?: Report) {
 
 /** The newest unsettled finding that is in no report. */
 const unreportedMark = (exam: HospitalExam) =>
-  exam.critical_result?.marks?.filter((one) => one.text && !one.settled).pop();
+  exam.critical_result?.marks.filter((one) => one.text && !one.settled).pop();
 
 /** What `found` has that the hospital's own list lacks because of a cut; null if nothing. */
 export function cutNeed(found: Exam, exams: HospitalExam[], isSeen: IsSeen): (Need & {exam: Exam}) | null {
@@ -86,7 +86,7 @@ export function cutNeed(found: Exam, exams: HospitalExam[], isSeen: IsSeen): (Ne
   const [newest] = texts;
   const own = exams.find((one) => one.exam === (found.shared_exam || found.exam));
   const mark = unreportedMark(found);
-  const isNewMark = mark && !own?.critical_result?.marks?.some(({at}) => at === mark.at);
+  const isNewMark = mark && !own?.critical_result?.marks.some(({at}) => at === mark.at);
   if (!isNewMark && (!newest || newest !== lastReport(found))) return null;
   const key = textKey(found, newest) + (isNewMark ? ' ' + mark.at : '');
   const isCritical = found.flags.includes('critical') || texts.some((one) => one.critical);

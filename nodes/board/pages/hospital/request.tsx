@@ -2,7 +2,7 @@
 
 import {useEffect, useRef, useState, type ComponentProps, type ReactNode} from 'react';
 
-import type {BirthDate, CommandReply, Rules} from '../common/api_types';
+import type {BirthDate, Rules} from '../common/api_types';
 import {tr, labelTable} from '../common/labels';
 import {call} from '../common/link';
 import {useDirectory} from '../common/queries';
@@ -41,7 +41,7 @@ interface PartProps {
 }
 
 function field({form, known, set}: PartProps, key: string, more?: Partial<ComponentProps<typeof Field>>) {
-  const label = tr('hospital_' + key);
+  const label = tr(`hospital_${key}`);
   const hint =
     addedFields.includes(key) && known?.[key]
       ? tr('hospital_already', known[key].replace(/\n/g, ' ; '))
@@ -72,8 +72,8 @@ function Choice({form, set, name, label, options, className = ''}: ChoiceProps) 
   );
 }
 
-function choices(keys: string[], prefix: string): [string, string][] {
-  return keys.map((one) => [one, tr(prefix + one)]);
+function choices(keys: string[], prefix: 'sex_' | 'hospital_ask_'): [string, string][] {
+  return keys.map((one) => [one, tr(`${prefix}${one}`)]);
 }
 
 function Patient(props: PartProps & {exams: HospitalExam[]; birthHint: string}) {
@@ -160,7 +160,7 @@ function HowSoon(props: PartProps) {
 
 function Safety(props: PartProps) {
   const {pregnancy} = props.form;
-  const keys = ['no', 'maybe', 'yes'].map((one) => 'hospital_pregnancy_' + one);
+  const keys = ['hospital_pregnancy_no', 'hospital_pregnancy_maybe', 'hospital_pregnancy_yes'] as const;
   const answers = new Map(keys.map((key) => [labelTable[key][0], tr(key)]));
   // A request that is added to may hold another text, which stays a choice.
   const texts = [...new Set([props.known?.pregnancy ?? '', ...answers.keys(), pregnancy ?? ''])];
@@ -238,8 +238,8 @@ export function RequestForm({hospital, exams, addedTo, draftExam, onSent, onClos
     const read = known && !draft.value.birth ? birth : await readBirthDate(form.birth);
     if (!read) throw new Error(tr('hospital_missing', tr('hospital_missing_birth')));
     const answer = await (known
-      ? call<CommandReply>('requests/' + known.exam, additionOf(form, read, draft.value))
-      : call<CommandReply>('requests', asNewRequest(requestOf(form, read))));
+      ? call(`requests/${known.exam}`, additionOf(form, read, draft.value))
+      : call('requests', asNewRequest(requestOf(form, read))));
     const more = /^[a-z_]*$/.test(answer.text || '') ? '' : answer.text; // a code is for programs
     const notes = [answer.exam, more, !known && answer.duplicate && tr('hospital_sent_before')];
     onSent(tr(known ? 'hospital_sent_more' : 'hospital_sent', form.name, notes.filter(Boolean).join(', ')));

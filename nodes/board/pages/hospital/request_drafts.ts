@@ -7,7 +7,7 @@ import {addedFields, type Form} from './form';
 
 /** The new request that this person has begun. */
 export function useRequestDraft() {
-  return useDraft('', 'request', {} as Form);
+  return useDraft<Form>('', 'request', {});
 }
 
 /** The new requests that have made way for another patient's. */
@@ -32,7 +32,7 @@ export function useParkedRequests() {
 
 /** The form's values: what was typed, over those of the request that is completed or the defaults. */
 export function useForm(known: Form | undefined, exam = '') {
-  const draft = useDraft(exam, 'request', {} as Form);
+  const draft = useDraft<Form>(exam, 'request', {});
   const parked = useParkedRequests();
   const lastPhone = useDraft('', 'callback_phone', '');
   const blanks = Object.fromEntries(addedFields.map((key) => [key, '']));

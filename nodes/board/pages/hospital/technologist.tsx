@@ -60,7 +60,7 @@ function Stopped({link, exam, onSeen}: {link: Link; exam: HospitalExam; onSeen: 
       <CardHeader title={stopText(exam)} exam={exam} />
       {!isHandedOver(exam) && (
         <p className="hospital-question">
-          {tr('making_stop_reason', tr('state_' + exam.state), reasonText(exam))}
+          {tr('making_stop_reason', tr(`state_${exam.state}`), reasonText(exam))}
         </p>
       )}
       <PendingItems link={link} exam={exam} without={['hold']} />

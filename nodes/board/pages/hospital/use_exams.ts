@@ -66,6 +66,7 @@ export function useExams(link: Link, hospital: string): [HospitalExam[], ExamLis
   const isHidden = (one: ExamState) =>
     countOf(list, {states: [one]}) > list.rows.filter((row) => row.state === one).length;
   const hidden = statesToAct.map((one) =>
+    // oxlint-disable-next-line react/rules-of-hooks -- statesToAct is a constant
     useExamList(link, isHidden(one) ? one : '', (event) => !!event.exam),
   );
   const wasLoaded = useRef(false);

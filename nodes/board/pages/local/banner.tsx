@@ -59,7 +59,7 @@ interface ConfirmationBannerProps {
 
 /** Who may confirm changes as people connect and leave, so it is polled. Early in a cut only they see it. */
 export function ConfirmationBanner({link, site, isAwaiting}: ConfirmationBannerProps) {
-  const [room, again] = useReply<LocalRoom>(link, 'local');
+  const [room, again] = useReply(link, 'local');
   usePolling(again);
   const [isAsking, setIsAsking] = useState(false);
   useAlarm(isAwaiting && room?.may_confirm ? tr('local_confirm_alarm') : '', 'once');
@@ -109,7 +109,7 @@ function ReaderLinks() {
 /** What the closing of the local room still waits for. */
 function Closing({room}: {room: LocalRoom}) {
   const [state, run] = useAction();
-  const {steady_in_ms: wait, exams = 0, stored_messages: messages = 0} = room;
+  const {steady_in_ms: wait, exams, stored_messages: messages} = room;
   if (wait === undefined) return null;
   return (
     <>

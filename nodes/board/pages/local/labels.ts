@@ -1,6 +1,6 @@
 import {addTexts} from '../common/labels';
 
-addTexts({
+const texts = addTexts({
   section_shared: ['Salle commune', 'Shared room'],
   section_regulate: ['Régulation locale', 'Local regulation'],
   section_steer: ['Pilotage local', 'Local steering'],
@@ -166,3 +166,6 @@ addTexts({
   local_number: ['Numéro dans la salle locale : {0}', 'Number in the local room: {0}'],
   local_copy_of: ['Copie de {0}, de la salle commune', 'A copy of {0}, of the shared room'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}

@@ -3,8 +3,8 @@
 import {useEffect, useState} from 'react';
 
 import {useAlarm} from '../common/alarms';
-import type {KeptReports, StoredExams} from '../common/api_types';
-import {tr} from '../common/labels';
+import type {KeptReports} from '../common/api_types';
+import {tr, type LabelKey} from '../common/labels';
 import {call, withReason, type Link} from '../common/link';
 import {useDirectory, useLinkState, usePolling, useReply} from '../common/queries';
 import {dayAndTime} from '../common/time';
@@ -66,7 +66,7 @@ export function usePhonePrompt(exam: Card | Exam, link: Link) {
     const hasEnded = (now: Exam) =>
       (!isStoredLocally || (!link.state.local && now.state === 'DELIVERED')) &&
       !now.tasks.some(({task}) => task === 'phone_preliminary');
-    const warn = (key: string) =>
+    const warn = (key: LabelKey) =>
       warnUnsent({
         exam: exam.exam,
         text: `${tr(key, exam.exam)} ${phonePrompt(phone)}`,
@@ -75,7 +75,7 @@ export function usePhonePrompt(exam: Card | Exam, link: Link) {
       });
     const isSent = ({kept}: KeptReports) => !kept.filter((one) => one.exam === exam.exam).pop()?.withheld;
     if (isStoredLocally) {
-      call<KeptReports>('kept')
+      call('kept')
         .then(isSent, () => false)
         .then((sent) => warn(sent ? 'local_preliminary_kept' : 'local_withheld'));
     } else {
@@ -90,7 +90,7 @@ export const asStored = (report: Report): Report => ({...report, standing: 'stor
 type CutNotesProps = {exam: Exam; link: Link; reason?: string};
 
 function StoredReports({exam, link, reason}: CutNotesProps) {
-  const [stored, again] = useReply<StoredExams>(link, withReason('stored-reports?exam=' + exam.exam, reason));
+  const [stored, again] = useReply(link, withReason(`stored-reports?exam=${exam.exam}`, reason));
   usePolling(again);
   if (!stored?.exams.length) return null;
   return (

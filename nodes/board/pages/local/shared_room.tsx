@@ -106,7 +106,7 @@ function columns(actions: RowActions): Column<SharedExam>[] {
       title: tr('worklist_status'),
       cell: (row) => (
         <>
-          {tr('state_' + row.state)}
+          {tr(`state_${row.state}`)}
           <small>{row.reader}</small>
           <StoredMessages exam={row} />
           {row.flags.includes('cancel_asked') && <Badge tone="warn">{tr('flag_cancel_asked')}</Badge>}

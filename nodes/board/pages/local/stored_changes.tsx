@@ -18,7 +18,7 @@ function setCurrent(value: LocalRoom | null) {
 }
 
 export function useLocalRoomPolling(link: Link) {
-  const [room, again] = useReply<LocalRoom>(link, 'local', () => false);
+  const [room, again] = useReply(link, 'local', () => false);
   usePolling(again, room?.steady_in_ms === undefined ? undefined : 1000); // for the countdown
   useEffect(() => setCurrent(room), [room]);
   useEffect(() => () => setCurrent(null), []);
@@ -37,7 +37,7 @@ export function StoredMessages({exam}: {exam: {exam: string}}) {
   return (
     <ul className="local-stored bad" data-region="stored-changes">
       {changes.map((change) => (
-        <li key={change}>{tr('code_stored_' + change)}</li>
+        <li key={change}>{tr(`code_stored_${change}`)}</li>
       ))}
     </ul>
   );

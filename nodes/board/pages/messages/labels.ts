@@ -1,6 +1,6 @@
 import {addTexts} from '../common/labels';
 
-addTexts({
+const texts = addTexts({
   thread_title: ['Messages', 'Messages'],
   thread_none: ['Aucun message.', 'No messages.'],
   thread_write: ['Écrire un message', 'Write a message'],
@@ -23,3 +23,6 @@ addTexts({
   party_reader: ['Radiologue', 'Radiologist'],
   party_duty_head: ['Chef de garde', 'Duty head'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}

@@ -39,7 +39,7 @@ export function MessageItem({message, role}: {message: ExamMessage; role: string
       <div className="message-head">
         <b>{message.from}</b>
         <small>
-          {tr('party_' + sender)} → {tr('party_' + message.to)}
+          {tr(`party_${sender}`)} → {tr(`party_${addresseeOf(message.to)}`)}
         </small>
         <small className="number">{dayAndTime(message.at)}</small>
       </div>
@@ -68,7 +68,7 @@ function Composer({link, exam, onSent}: MessagesProps & {onSent: () => void}) {
     chosen.clear();
     onSent();
   };
-  const options = addresseesFor(link.role).map((one): [string, string] => [one, tr('party_' + one)]);
+  const options = addresseesFor(link.role).map((one): [string, string] => [one, tr(`party_${one}`)]);
   return (
     <div className="composer">
       <Field

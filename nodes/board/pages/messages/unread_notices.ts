@@ -9,7 +9,6 @@ import {useAlarm} from '../common/alarms';
 import {placeName, tr, trCount} from '../common/labels';
 import type {Link} from '../common/link';
 import {useMessages, usePolling, useReply} from '../common/queries';
-import type {Row} from '../common/types';
 import {useNotices} from '../design/notices';
 import {joined} from '../worklist/text';
 import {addresseeOf} from './conversation';
@@ -18,10 +17,8 @@ const roles = ['requester', 'technologist', 'regulator', 'reader', 'duty_head'];
 
 /** Renders nothing. */
 export function UnreadNotices({link}: {link: Link}) {
-  const path = roles.includes(addresseeOf(link.role)) ? `exams?of=messages&role=${link.role}` : '';
-  const [reply, again] = useReply<{exams: Row[]}>(link, path, ({kind}) =>
-    /^(Message|Read|LeaseExpired)/.test(kind),
-  );
+  const path = roles.includes(addresseeOf(link.role)) ? (`exams?of=messages&role=${link.role}` as const) : '';
+  const [reply, again] = useReply(link, path, ({kind}) => /^(Message|Read|LeaseExpired)/.test(kind));
   const isAtHospital = ['requester', 'technologist'].includes(link.role);
   const [alerted, setAlerted] = useState('');
   useMessages(link, (message) => {

@@ -18,7 +18,7 @@ import {InstructionCall} from '../waits/instructions';
 import {chooseMode} from './state';
 import {readerAction, useReaderHost} from './steps';
 
-addTexts({
+const texts = addTexts({
   reader_call_other: ['Noter l’appel pour {0}', 'Record the call for {0}'],
   reader_mode_calling: ['En pause pour téléphoner le résultat', 'Paused to phone the result'],
   reader_mode_calling_how: [
@@ -26,6 +26,9 @@ addTexts({
     'You get no offers. Resume after your call.',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 /** The longest that the pause can delay a signature. */
 const pauseTimeoutMs = 1000;

@@ -8,7 +8,7 @@ import type {Exam} from '../common/types';
 import {Button} from '../design/controls';
 import type {Draft} from '../drafts/drafts';
 
-addTexts({
+const texts = addTexts({
   counter_sign: ['Relire et contresigner', 'Review and countersign'],
   counter_how: [
     'Texte de {0}. Corrigez-le au besoin : il part à l’hôpital sous votre signature.',
@@ -31,6 +31,9 @@ addTexts({
     'There is no longer a text to countersign. Yours will only be an answer to the author.',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 export function useCountersigning(draft: Draft, details: Exam | null) {
   const [wantsAnswer, setWantsAnswer] = useState(false);

@@ -35,9 +35,10 @@ export function announcementOf(event: Event, assigned: string, openExam: string)
     return {key, text: `${exam} : ${tr('reader_will_return')}`, tone: 'info'};
   if (isMove(event)) return {key, text: `${exam} : ${tr('code_moved')}`, tone: 'info'};
   const isShown = kind === 'ReadTwice' ? event.state !== 'CLOSED' : isHeld && kind.startsWith('Study');
-  if (hasText('notice_' + kind) && !isShown) {
+  const notice = 'notice_' + kind;
+  if (hasText(notice) && !isShown) {
     const tone = isHeld || ['CriticalAcked', 'ReportRevised'].includes(kind) ? 'info' : 'warn';
-    return {key: `${key} ${kind}`, text: `${exam} : ${tr('notice_' + kind)}`, tone};
+    return {key: `${key} ${kind}`, text: `${exam} : ${tr(notice)}`, tone};
   }
   const isTakenAway = endedByOthers.has(kind) && exam !== openExam;
   return isTakenAway ? {key, text: tr('taken_away', exam, eventLabel(event)), tone: 'info'} : null;

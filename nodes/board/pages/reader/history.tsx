@@ -20,7 +20,7 @@ import type {Show} from './lists';
 import {useSearch} from './search';
 import {shiftCounts} from './shift';
 
-addTexts({
+const texts = addTexts({
   history_title: ['Mes lectures', 'My reads'],
   history_shift: ['Ma garde', 'My shift'],
   history_count: ['Signés pendant cette garde', 'Signed in this shift'],
@@ -36,6 +36,9 @@ addTexts({
   ],
   history_all: ['Chercher dans mes lectures', 'Search my reads'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 const fetchedMax = 100;
 const rowsStep = 10;
@@ -67,13 +70,13 @@ function columns(onShow: Show): Column<SearchRow>[] {
       from: 'tablet',
       cell: (row) => (
         <>
-          {[row.purpose && tr('purpose_' + row.purpose), examText(row)].filter(Boolean).join(' · ')}
+          {[row.purpose && tr(`purpose_${row.purpose}`), examText(row)].filter(Boolean).join(' · ')}
           <small>{placeName(row.establishment)}</small>
         </>
       ),
     },
     {title: tr('field_urgency'), from: 'laptop', cell: (row) => <Urgency value={row.urgency} />},
-    numeric(tr('history_signed'), (row) => dayAndTime(row.signed_at) || tr('state_' + row.state)),
+    numeric(tr('history_signed'), (row) => dayAndTime(row.signed_at) || tr(`state_${row.state}`)),
     {
       title: tr('history_report'),
       from: 'tablet',

@@ -2,7 +2,7 @@
 
 import {addTexts} from '../common/labels';
 
-addTexts({
+const texts = addTexts({
   room: ['En attente', 'Waiting'],
   reader_room: ['Examens en attente d’un radiologue', 'Exams waiting for a reader'],
   oldest: ['le plus ancien : {0}', 'oldest: {0}'],
@@ -136,3 +136,6 @@ addTexts({
   draft_give_back: ['Motif de remise dans la file', 'Reason for returning the exam'],
   draft_more_images: ['Images à compléter', 'More images'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}

@@ -6,7 +6,7 @@ import type {Card, Exam} from '../common/types';
 import {Button, Dialog} from '../design/controls';
 import {ExamLine} from '../exam/brief';
 
-addTexts({
+const texts = addTexts({
   leftovers_title: ['Il reste des phrases du compte rendu normal', 'Sentences of the normal report remain'],
   leftovers_how: [
     'Elles peuvent contredire ce que vous avez écrit :',
@@ -15,6 +15,9 @@ addTexts({
   leftovers_replace: ['Remplacer par « pas d’autre anomalie »', 'Replace with “pas d’autre anomalie”'],
   leftovers_keep: ['Elles sont exactes', 'They are correct'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 interface LeftoversProps {
   exam: Card | Exam;

@@ -3,7 +3,7 @@
 import {useEffect, useState} from 'react';
 
 import {ActionButton, openAction} from '../actions/action_dialog';
-import type {ReaderMode, ReaderState, Status} from '../common/api_types';
+import type {ReaderMode, ReaderState} from '../common/api_types';
 import {useKeys} from '../common/keys';
 import {hasText, placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
@@ -42,7 +42,7 @@ const resumable = ['report', 'told', ...revisions];
 /** Counts only: a reader never picks an exam from a list. */
 export function Waiting({link, isCompact}: {link: Link; isCompact?: boolean}) {
   const isAlone = worksAlone(useLinkState(link));
-  const [status, again] = useReply<Status>(link, isAlone ? 'status?room=local' : 'status');
+  const [status, again] = useReply(link, isAlone ? 'status?room=local' : 'status');
   usePolling(again);
   useTicks();
   if (!status) return null;
@@ -110,7 +110,7 @@ export function Availability({link, reader, offDuty, isCalling, onResume}: Avail
     <section
       className={'panel availability tone-' + (shown === 'free' ? 'good' : offDuty ? 'bad' : 'neutral')}>
       <div role="status">
-        <h2>{tr(shown ? 'reader_mode_' + shown : 'loading')}</h2>
+        <h2>{tr(shown ? `reader_mode_${shown}` : 'loading')}</h2>
         {shown && <p className="soft">{tr(offDuty ? 'reader_off_duty_how' : `reader_mode_${shown}_how`)}</p>}
       </div>
       <div className="actions">
@@ -147,7 +147,7 @@ export function Availability({link, reader, offDuty, isCalling, onResume}: Avail
 function ExamButton({row, onShow}: {row: Row; onShow: Show}) {
   const label = [
     `${clock(row.ready_at)} ${row.exam}`,
-    row.parent && tr('purpose_' + row.purpose),
+    row.parent && tr(`purpose_${row.purpose}`),
     examText(row),
     placeName(row.establishment),
   ];
@@ -161,7 +161,7 @@ function ExamButton({row, onShow}: {row: Row; onShow: Show}) {
         .filter(({task, owner}) => owner === 'reader' && !(task === 'ack_change' && isUnacked))
         .map(({task}) => (
           <span key={task} className="warn">
-            {' ' + tr('task_' + task)}
+            {' ' + tr(`task_${task}`)}
           </span>
         ))}
     </button>
@@ -272,7 +272,7 @@ function DraftRow({
   onContinue: () => void;
   onDiscard: () => void;
 }) {
-  const heading = [draft.exam, tr('draft_' + draft.kind), draft.content.about, dayAndTime(draft.kept_at)];
+  const heading = [draft.exam, tr(`draft_${draft.kind}`), draft.content.about, dayAndTime(draft.kept_at)];
   return (
     <article className="draft-row row" data-exam={draft.exam} data-purpose={draft.kind}>
       <div>
@@ -312,10 +312,10 @@ export function DraftList({
   onShow: Show;
   onOpen: (opened: Opened) => void;
 }) {
-  const [reply, again] = useReply<{drafts: Stored[]}>(link, 'drafts?kind=all');
+  const [reply, again] = useReply(link, 'drafts?kind=all');
   useEffect(() => draftsStored.subscribe(again), [again]);
   const [discarded, setDiscarded] = useState<Stored | null>(null);
-  const drafts = (reply?.drafts ?? [])
+  const drafts = ((reply?.drafts ?? []) as Stored[])
     .filter(({exam, kind}) => kind !== 'report' || !beingSigned.has(exam))
     .filter(({kind, content}) => hasText('draft_' + kind) && versionsOf(content).some((one) => one.text));
   const resume = ({exam, kind, content}: Stored) =>

@@ -45,7 +45,7 @@ export function Offer({link, offer, isCompact, onAccept}: OfferProps) {
   ]);
   const left = offer.until ? Math.max(0, Math.ceil((offer.until - performance.now()) / 1000)) : 0;
   const reasons = ['images', 'skill', 'conflict', 'other'].map((one) => (
-    <Button key={one} label={tr('decline_' + one)} onClick={() => decline(one)} />
+    <Button key={one} label={tr(`decline_${one}`)} onClick={() => decline(one)} />
   ));
   return (
     <section

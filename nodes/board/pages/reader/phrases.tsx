@@ -22,7 +22,7 @@ import {
 } from './phrase_list';
 import {normalText} from './report_text';
 
-addTexts({
+const texts = addTexts({
   phrases_title: ['Modèles et phrases', 'Templates and phrases'],
   phrases_phrases: ['Mes phrases', 'My phrases'],
   phrases_templates: ['Mes modèles', 'My templates'],
@@ -61,19 +61,22 @@ addTexts({
     'Stored encrypted with your account, for you alone. Export them to get them back after a forgotten password.',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 const importBytesMax = 1024 * 1024;
 
 export type PhraseStore = ReturnType<typeof usePhrases>;
 
 export function usePhrases(link: Link) {
-  const [loaded, again] = useReply<StoredPhrases>(link, 'phrases', () => false);
+  const [loaded, again] = useReply(link, 'phrases', () => false);
   const [saved, setSaved] = useState<StoredPhrases | null>(null);
   useEffect(() => onWindow(['focus'], again), [again]); // the user may come from another tab
   /** Applies the change to the newest list, so that it keeps what another tab has stored. */
   const change = async (changed: (all: Phrases) => Phrases) => {
-    const newest = await call<StoredPhrases>('phrases');
-    setSaved(await call<StoredPhrases>(`phrases?revision=${newest.revision}`, changed(newest), 'PUT'));
+    const newest = await call('phrases');
+    setSaved(await call(`phrases?revision=${newest.revision}`, changed(newest), 'PUT'));
   };
   const all: Phrases = (saved && saved.revision > (loaded?.revision ?? 0) ? saved : loaded) ?? noPhrases;
   return {all, change};
@@ -179,7 +182,7 @@ export function PhrasesDialog({store, protocol = '', onInsert, onClose}: Phrases
   const list = (kind: EntryKind) => (
     <section>
       <div className="panel-header row">
-        <h3>{tr('phrases_' + kind)}</h3>
+        <h3>{tr(`phrases_${kind}`)}</h3>
         <div className="page-actions">
           <Button
             label={tr(`phrases_${kind}_new`)}

@@ -19,7 +19,7 @@ import {OpenImages, PacsPriors} from '../exam/images';
 import {agoText} from '../exam/progress';
 import {useSearch} from './search';
 
-addTexts({
+const texts = addTexts({
   prior_of: ['Autre examen · {0} du {1}', 'Another exam · {0} of {1}'],
   prior_no_report: ['Pas de compte rendu : examen {0}.', 'No report. State: {0}.'],
   prior_open: ['Tout le dossier', 'Whole file'],
@@ -44,6 +44,9 @@ addTexts({
   prior_more: ['Examens plus anciens', 'Older exams'],
   prior_more_hidden: ['Seuls les plus récents sont affichés.', 'Only the newest are shown.'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 const sizes = {first: 10, all: 200};
 const dayOf = (row: SearchRow) => dateText(row.received_at);
@@ -59,7 +62,7 @@ function PriorReport({row, link, priorOf}: PriorProps) {
       <p className="prior-mark">{tr('prior_of', row.exam, dayOf(row))}</p>
       {!exam && <p className="soft">{refused?.message ?? tr('loading')}</p>}
       {exam && reports.length === 0 && (
-        <p className="soft">{tr('prior_no_report', tr('state_' + exam.state))}</p>
+        <p className="soft">{tr('prior_no_report', tr(`state_${exam.state}`))}</p>
       )}
       <ReportTexts reports={reports} />
       <div className="actions">

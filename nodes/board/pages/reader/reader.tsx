@@ -95,7 +95,7 @@ export function Reader({me, link}: ScreenProps) {
     if (event.kind === 'SetAsideAsked') setUrgent(event.exam ?? '');
   };
   useMessages(link, (message) => message.op === 'events' && message.events.forEach(onEvent));
-  useAlarm(offDuty && tr('reader_mode_' + offDuty), 'p1');
+  useAlarm(offDuty && tr(`reader_mode_${offDuty}`), 'p1');
   const held = assignment?.isAccepted ? assignment : null;
   const offer = assignment && !assignment.isAccepted ? assignment : null;
   useLayoutEffect(() => {

@@ -217,7 +217,7 @@ function Reservation({link, details, isAssigned}: {link: Link; details: Exam | n
   if (isAssigned) return isHeld ? null : <p className="callout">{tr('not_yours')}</p>;
   return (
     <p className="callout" role="alert">
-      {tr('reader_not_assigned', details ? tr('state_' + details.state) : '…')}
+      {tr('reader_not_assigned', details ? tr(`state_${details.state}`) : '…')}
     </p>
   );
 }

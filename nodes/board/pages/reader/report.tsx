@@ -3,11 +3,10 @@
 
 import {useState} from 'react';
 
-import type {Status} from '../common/api_types';
 import {submitKey, useKeys} from '../common/keys';
 import {addTexts, tr} from '../common/labels';
 import {call, command, randomId, Refused, type Link} from '../common/link';
-import {useDirectory, useReply} from '../common/queries';
+import {useDirectory} from '../common/queries';
 import type {Card, Directory, Epoch, Exam, Json, Me} from '../common/types';
 import {Button, excessBytes} from '../design/controls';
 import {DraftStatus} from '../drafts/draft_status';
@@ -34,7 +33,7 @@ import {ReportField} from './report_field';
 import {missingFindings, normalText, skeleton, templatesIn, withoutEmptyParts} from './report_text';
 import {leftoversOf} from './stock_sentences';
 
-addTexts({
+const texts = addTexts({
   report: ['Compte rendu', 'Report'],
   report_answer: ['Votre réponse', 'Your answer'],
   sign: ['Relire et signer', 'Review and sign'],
@@ -72,6 +71,9 @@ addTexts({
   ],
   preliminary_sent: ['{0} : préliminaire envoyé', '{0}: preliminary report sent'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 /** Readings that are whole reports; the others answer a question in free text. */
 const templatePurposes = ['replacement', 'second_opinion', 'region'];
@@ -96,17 +98,9 @@ function ownText(exam: Exam | null, me: Me) {
   return String(text?.author_id) === me.person ? text : undefined;
 }
 
-/** Below this feature level, the text of a region is only an answer to the exam's reader. */
-const joinedRegionsLevel = 12;
-
-function useJoinsReport(link: Link, {purpose}: Card | Exam) {
-  const [status] = useReply<Status>(link, purpose === 'region' ? 'status' : '', () => false);
-  return purpose === 'region' && (!status || status.sites.some(({level}) => level >= joinedRegionsLevel));
-}
-
-/** After `kept_preliminary`. A room at an older level leaves the exam with its reader. */
+/** After `kept_preliminary`. The reader keeps the exam if no colleague could be asked. */
 const isAuthorFree = (exam: string) =>
-  call<Exam>(`exams/${exam}?role=reader`).then(
+  call(`exams/${exam}?role=reader`).then(
     ({submitted, signed_at}) => submitted || !!signed_at,
     () => false,
   );
@@ -179,7 +173,7 @@ export function Editor(props: EditorProps) {
       seen: exam.revision,
       countersigns: countersigning.index,
     });
-  const isRegion = useJoinsReport(props.link, exam);
+  const isRegion = exam.purpose === 'region';
   const signedKind = countersigning.isOn ? 'countersign' : isRegion ? 'region' : 'final';
   useForgetSigned(draft, details);
   const typed = draft.source.content?.text;
@@ -244,7 +238,7 @@ export function Editor(props: EditorProps) {
   return (
     <section className="panel editor">
       <CountersignNotice review={countersigning} />
-      {isRegion && <p className="callout calm">{tr('region_how', tr('region_' + exam.region))}</p>}
+      {isRegion && <p className="callout calm">{tr('region_how', tr(`region_${exam.region ?? ''}`))}</p>}
       <ReportField
         key={String(countersigning.isOn)}
         label={`${tr(isOpinion(exam, signedKind) ? 'report_answer' : 'report')} ${exam.exam}`}

@@ -50,7 +50,7 @@ function applyEdit(area: HTMLTextAreaElement, edit: Edit) {
   select(area, selectionAfter(edit));
 }
 
-addTexts({
+const texts = addTexts({
   editor_normal: ['Compte rendu normal', 'Normal report'],
   editor_rest_normal: ['Le reste est normal', 'The rest is normal'],
   editor_normal_how: [
@@ -62,6 +62,9 @@ addTexts({
   editor_fields_one: ['Tab : {0} champ à remplir', 'Tab: {0} field to fill in'],
   editor_phrase: ['Tab insère : {0}', 'Tab inserts: {0}'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 const templateButtonsMax = 2;
 

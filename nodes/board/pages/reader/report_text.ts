@@ -149,7 +149,7 @@ export function phraseEdit(text: string, {start, end}: Span, phrases: Phrase[]):
 
 /** The fields such as [taille]. The board's read-back warns of the same ones. */
 export function fieldsOf(text: string): Span[] {
-  return [...text.matchAll(/\[(?!\d)[^[\]\n]*\]/g)].map(({0: field, index = 0}) => ({
+  return [...text.matchAll(/\[(?!\d)[^[\]\n]*\]/g)].map(({0: field, index}) => ({
     start: index,
     end: index + field.length,
   }));

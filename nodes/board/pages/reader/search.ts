@@ -15,7 +15,7 @@ export function useSearch(criteria: SearchCriteria, revision = '') {
   const [state, setState] = useState<{key: string; results?: SearchResults; hasFailed?: boolean}>({key});
   useEffect(() => {
     let isWanted = true;
-    call<SearchResults>('search', criteria).then(
+    call('search', criteria).then(
       (results) => isWanted && setState({key, results}),
       () => isWanted && setState({key, hasFailed: true}),
     );

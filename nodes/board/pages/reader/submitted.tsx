@@ -10,7 +10,7 @@ import {ExamBrief} from '../exam/brief';
 import {useExamList} from '../exam/lists';
 import type {Opened} from './reading';
 
-addTexts({
+const texts = addTexts({
   reader_submitted: ['Signés, en attente d’un confrère', 'Signed, awaiting a colleague'],
   reader_submitted_how: [
     'Votre texte est parti en préliminaire et attend un confrère. Une nouvelle signature le remplace.',
@@ -21,6 +21,9 @@ addTexts({
     'TO SIGN AGAIN: the hospital has only the preliminary report.',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 export function SubmittedList({me, link, onOpen}: {me: Me; link: Link; onOpen: (opened: Opened) => void}) {
   const list = useExamList(link, 'PRELIMINARY', ({kind}) => kind.startsWith('Report'));

@@ -86,7 +86,7 @@ export function UrgencyChoice({urgency, isFixed, hintPrefix = '', onChoose}: Urg
           isChosen={one === urgency}
           isDisabled={isFixed && one !== 'p0'}
           onChoose={() => onChoose(one)}>
-          <b>{one.toUpperCase()}</b> {tr('urgency_' + one)}
+          <b>{one.toUpperCase()}</b> {tr(`urgency_${one}`)}
         </Choice>
       ))}
       {isFixed && <p className="warn">{tr('reg_always_vital')}</p>}

@@ -19,6 +19,7 @@ import {tr} from '../common/labels';
 import {call, command, type Link} from '../common/link';
 import type {Unconfirmed} from '../common/outcome';
 import {useDirectory, useExam, useLinkState} from '../common/queries';
+import type {CommandName} from '../common/routes';
 import {dayAndTime} from '../common/time';
 import type {Card, Exam} from '../common/types';
 import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
@@ -151,9 +152,9 @@ export function Claimed(props: ClaimedProps) {
   const canAccept = !state.isBusy && !excessBytes(instructions.trim(), instructionsBytes);
 
   /** Completes a decision that got no answer, once the exam shows it. */
-  const settle = useRef<(now: Exam) => unknown>();
+  const settle = useRef<(now: Exam) => unknown>(undefined);
   useEffect(() => void (details && settle.current?.(details)), [details]);
-  const decide = async (name: string, fields: object, confirmation: string) => {
+  const decide = async (name: CommandName, fields: object, confirmation: string) => {
     const finish = () => {
       if (draft.source.content && ['accept', 'refuse'].includes(name)) draft.clear();
       props.onConfirmed(confirmation);
@@ -190,7 +191,7 @@ export function Claimed(props: ClaimedProps) {
   /** The screen can be a second behind the messages, and can change while they are checked. */
   const checkAndAccept = async () => {
     const pressedOn = onScreen.current;
-    const [now, isUnseen] = await Promise.all([call<Exam>('exams/' + exam).catch(() => null), hasUnseen()]);
+    const [now, isUnseen] = await Promise.all([call(`exams/${exam}`).catch(() => null), hasUnseen()]);
     setLatest(now?.messages ?? []);
     setIsUnsure(!now || isUnseen);
     const isClear = now && !isUnseen && unreadFromOthers(link.role, now.messages).length === 0;
@@ -391,7 +392,7 @@ function QuestionDialog({card, details, ...handlers}: TextDialogProps & {details
       text={tr('reg_ask_how')}
       label={tr('reg_question')}
       confirm={tr('reg_ask')}
-      phrases={questions.map((one) => tr('reg_ask_' + one))}
+      phrases={questions.map((one) => tr(`reg_ask_${one}`))}
       {...handlers}>
       <ExamLine exam={card} />
     </AskText>
@@ -409,7 +410,7 @@ function RefuseDialog({card, ...handlers}: TextDialogProps) {
       label={tr('reason')}
       confirm={tr('reg_refuse_now')}
       kind="danger"
-      choices={usualRefusals.map((one) => tr('reg_why_' + one))}
+      choices={usualRefusals.map((one) => tr(`reg_why_${one}`))}
       {...handlers}>
       <ExamLine exam={card} />
     </AskText>

@@ -37,7 +37,7 @@ export function useDecision(item: Item, details: Exam | null) {
   const draft = useDraft<Decision>(item.exam, 'decision', {});
   const [firstSeen] = useState(essentials(item));
   const choose = (choice: Decision) => draft.set((before) => ({basis: firstSeen, ...before, ...choice}));
-  // Releases up to 0.2.0 saved only the instructions, so their empty basis makes Accept ask first.
+  // A draft stored by 0.2.0 has only the instructions, so its empty basis makes Accept ask first.
   const text = useDraft(item.exam, 'instructions', '');
   useEarlier(draft, text, {instructions: text.value, basis: ''});
   // The request has another number in a local room.

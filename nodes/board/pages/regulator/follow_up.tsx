@@ -1,17 +1,16 @@
 // The tables below the claimed request: what waits for the regulator, then what they only follow.
 
-import {useState, type ReactNode} from 'react';
+import type {ReactNode} from 'react';
 
 import {offers} from '../actions/actions';
 import type {ActionName, ExamState} from '../common/api_types';
 import {tr} from '../common/labels';
 import {command, type Link} from '../common/link';
-import {useExam, useMessages, usePolling, useTicks} from '../common/queries';
+import {useExam, usePolling, useTicks} from '../common/queries';
 import {durationText} from '../common/time';
 import type {Card, Row} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {Panel} from '../design/layout';
-import {useNotices} from '../design/notices';
 import {TaskReasons} from '../exam/brief';
 import {reasonText} from '../exam/history';
 import {countOf, CutNote, useExamList, type ExamList} from '../exam/lists';
@@ -31,14 +30,12 @@ import {
 import {ExamActions, hostOf} from './actions';
 import type {Screen} from './context';
 import {MergeButton} from './merge';
-import {taskText} from './notices';
 import {insteadOfUltrasound, type CallForm} from './phone_form';
 import {inState, isAnnounced, totalOf, type Item, type Requests} from './requests';
 import {DismissResemblance, Resemblance} from './resemblance';
 import type {Pending} from './task_list';
 import {CloseTask, useHospitalPhones, type TodoProps} from './tasks';
 
-const stalledMax = 200;
 /** The regulator gets no event for what technologists do. */
 const reloadMs = 30000;
 /** In these states, the reader answers a cancellation. */
@@ -78,7 +75,7 @@ interface EntriesProps {
 function Entries({screen, name, entries, count, note, firstCount = 6}: EntriesProps) {
   const phoneOf = useHospitalPhones();
   if (entries.length === 0 && !count) return null;
-  const title = tr('reg_' + name);
+  const title = tr(`reg_${name}`);
   const columns = [
     column<Entry>('urgency', ({exam}) => <UrgencyCode value={exam.urgency} />),
     column<Entry>('patient', ({exam}) => <Patient screen={screen} exam={exam} />),
@@ -216,28 +213,6 @@ function CtInstead({link, exam, onCall}: {link: Link; exam: string; onCall: (for
   return <Button label={tr('reg_instead')} isSmall onClick={() => onCall(insteadOfUltrasound(details))} />;
 }
 
-/** Below level 10, an exam whose images have stopped or were declined has no task. */
-function useStalledNotices({link, openRecord}: Screen, rows: Row[]) {
-  const [stalled, setStalled] = useState<string[]>([]);
-  const acquiring = rows.filter((row) => row.state === 'ACQUIRING').map((row) => row.exam);
-  useMessages(link, (message) => {
-    if (message.op !== 'events') return;
-    if (message.events.some((one) => one.kind === 'TaskOpened' && one.text === 'images_stalled')) return;
-    const exams = message.events.filter((one) => one.kind === 'ImagesStalled').map((one) => one.exam ?? '');
-    if (exams.length > 0) setStalled((before) => [...before, ...exams].slice(-stalledMax));
-  });
-  useNotices(
-    acquiring
-      .filter((exam) => stalled.includes(exam))
-      .map((exam) => ({
-        key: 'state_ACQUIRING ' + exam,
-        text: tr('reg_notice', exam, taskText('images_stalled')),
-        tone: 'warn',
-        onOpen: () => openRecord(exam),
-      })),
-  );
-}
-
 interface FollowUpProps {
   screen: Screen;
   requests: Requests;
@@ -264,7 +239,6 @@ export function FollowUp({
   const refused = useExamList(link, 'REFUSED');
   const {rows, reload} = open;
   usePolling(onTasksChanged, reloadMs);
-  useStalledNotices(screen, rows);
 
   const entry = (exam: Row | Card, status: ReactNode, actions?: ReactNode) => ({
     key: exam.exam,
@@ -275,7 +249,7 @@ export function FollowUp({
   const cardOf = ({card, urgency}: Item) => ({...card, urgency});
   const progress = (row: Row) => (
     <>
-      {tr('state_' + row.state)}
+      {tr(`state_${row.state}`)}
       <small>{tr('reg_requested_ago', durationText(link.now() - Date.parse(row.received_at)))}</small>
     </>
   );

@@ -7,7 +7,7 @@ import type {Patient} from '../common/types';
 import {Icon} from '../design/icons';
 import {compareIdentities} from './identity';
 
-addTexts({
+const texts = addTexts({
   compare_field: ['Identité', 'Identity'],
   compare_name: ['Nom', 'Name'],
   compare_given: ['Prénom', 'Given name'],
@@ -17,6 +17,9 @@ addTexts({
   compare_different: ['diffère', 'differs'],
   compare_missing: ['non renseigné', 'not stated'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 export interface IdentitySide {
   title: ReactNode;
@@ -45,7 +48,7 @@ export function IdentityComparison({sides}: {sides: IdentitySide[]}) {
         {comparisons.map(({field, values, result}) => (
           <tr key={field} className={result} data-field={field}>
             <th scope="row">
-              {tr('compare_' + field)}
+              {tr(`compare_${field}`)}
               {result === 'different' && (
                 <span className="bad">
                   <Icon name="alert" /> {tr('compare_different')}

@@ -37,7 +37,7 @@ const readers: Record<IdentityField, (patient: Patient) => Reading> = {
     const text = frenchDate(birth_date) || birth_date;
     return {text, keys: [text]};
   },
-  sex: ({sex = ''}) => ({text: hasText('sex_' + sex) ? tr('sex_' + sex) : sex, keys: [sex]}),
+  sex: ({sex = ''}) => ({text: hasText('sex_' + sex) ? tr(`sex_${sex}`) : sex, keys: [sex]}),
   number: ({number, former_numbers = []}) => {
     const keys = [number, ...former_numbers].filter(Boolean);
     return {text: keys.join(' / '), keys};

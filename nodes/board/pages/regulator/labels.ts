@@ -2,7 +2,7 @@
 
 import {addTexts} from '../common/labels';
 
-addTexts({
+const texts = addTexts({
   // The queue.
   reg_vital_waiting: ['URGENCE VITALE À RÉGULER', 'LIFE-CRITICAL REQUEST WAITING'],
   reg_waiting: ['À réguler', 'To regulate'],
@@ -322,3 +322,6 @@ addTexts({
   reg_more_actions: ['Autres actions', 'More actions'],
   reg_action_done: ['{0} : « {1} », c’est fait', '{0}: “{1}” is done'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}

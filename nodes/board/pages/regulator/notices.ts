@@ -1,18 +1,18 @@
 // The notices of the regulation screen: what waits in the lists that an open request pushes out of sight.
 
-import {tr} from '../common/labels';
+import {tr, type LabelKey} from '../common/labels';
 import type {Notice} from '../common/notice_list';
 import type {Row} from '../common/types';
 import {waitKey} from '../waits/causes';
 import {arrangeTasks} from './task_list';
 
 export function taskText(task: string) {
-  return tr('task_' + task);
+  return tr(`task_${task}`);
 }
 
 /** @param rows The exams that have a task or a due wait, or that their hospital asks to cancel. */
 export function noticesOf(rows: Row[], open: (exam: string) => void): Notice[] {
-  const notice = ({exam}: Row, cause: string, tone: Notice['tone']) => ({
+  const notice = ({exam}: Row, cause: LabelKey, tone: Notice['tone']) => ({
     key: `${cause} ${exam}`,
     text: tr('reg_notice', exam, tr(cause)),
     tone,

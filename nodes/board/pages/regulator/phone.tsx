@@ -3,7 +3,6 @@
 
 import {useId, useRef, useState, type ComponentProps, type KeyboardEvent} from 'react';
 
-import type {CommandReply} from '../common/api_types';
 import {useKeys} from '../common/keys';
 import {modalityText, tr} from '../common/labels';
 import {call, type Link} from '../common/link';
@@ -168,7 +167,7 @@ export function PhoneDialog({link, first, onClose, onSent}: PhoneDialogProps) {
     set('id')(first.id); // saves a prefilled call in which nothing was typed
     run(callTitle(form), async () => {
       const request = asNewRequest(requestOfCall(form, read));
-      const reply = await call<CommandReply>(`requests?role=${link.role}`, request);
+      const reply = await call(`requests?role=${link.role}`, request);
       finish();
       if (reply.text && read.modality === 'US') {
         if (box.current) return setRecourse(reply.text);
@@ -187,7 +186,7 @@ export function PhoneDialog({link, first, onClose, onSent}: PhoneDialogProps) {
     onClose();
   };
   const field = (key: string, more?: Partial<ComponentProps<typeof Field>>) => (
-    <Field label={tr('reg_' + key)} value={form[key] ?? ''} onChange={set(key)} {...more} />
+    <Field label={tr(`reg_${key}`)} value={form[key] ?? ''} onChange={set(key)} {...more} />
   );
   const sendLabel = tr(link.role === 'regulator' ? 'reg_send' : 'save');
   const actions = (
@@ -231,7 +230,7 @@ export function PhoneDialog({link, first, onClose, onSent}: PhoneDialogProps) {
           {field('given')}
           {field('birth', {hint})}
           {field('sex', {
-            options: [['', '?'], ...['F', 'M'].map((one): [string, string] => [one, tr('sex_' + one)])],
+            options: [['', '?'], ...['F', 'M'].map((one): [string, string] => [one, tr(`sex_${one}`)])],
           })}
           {field('side', {label: tr('context_side'), options: sideOptions()})}
         </div>
@@ -245,7 +244,7 @@ export function PhoneDialog({link, first, onClose, onSent}: PhoneDialogProps) {
           })}
           {field('region', {
             value: read.region,
-            options: [['', '–'], ...regions.map((one): [string, string] => [one, tr('region_' + one)])],
+            options: [['', '–'], ...regions.map((one): [string, string] => [one, tr(`region_${one}`)])],
           })}
         </div>
         <details open={foldedFields.some((key) => first[key])}>

@@ -71,7 +71,7 @@ function Request({item, now, isLate, isMine, isCurrent, isAlerting, hasUnread, o
       <small className="reg-cut ellipsis">{placeName(card.establishment)}</small>
       <small className="number">{item.exam}</small>
       <span className="reg-wide reg-warnings">
-        {flag && <Badge tone={flag === 'vital_question' ? 'warn' : 'bad'}>{tr('flag_' + flag)}</Badge>}
+        {flag && <Badge tone={flag === 'vital_question' ? 'warn' : 'bad'}>{tr(`flag_${flag}`)}</Badge>}
         {state === 'REQUESTED' && !!card.answers?.length && <Badge tone="good">{tr('reg_answered')}</Badge>}
         {hasUnread && <Badge tone="info">{tr('reg_unread')}</Badge>}
         {isMine && !isCurrent && <Badge tone="info">{tr('reg_yours')}</Badge>}

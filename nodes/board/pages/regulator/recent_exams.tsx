@@ -10,7 +10,10 @@ import {useSearch} from '../reader/search';
 import {ExamLink} from '../worklist/columns';
 import {joined} from '../worklist/text';
 
-addTexts({reg_recent: ['Derniers examens de ce patient', 'This patient’s latest exams']});
+const texts = addTexts({reg_recent: ['Derniers examens de ce patient', 'This patient’s latest exams']});
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 const shownCount = 3;
 
@@ -24,7 +27,7 @@ export function RecentExams({card, link}: {card: Card; link: Link}) {
       <b>{tr('reg_recent')}</b>
       {rows.map((row) => (
         <p key={row.exam}>
-          {joined(examText(row), agoText(row.received_at, link.now()), tr('state_' + row.state))}{' '}
+          {joined(examText(row), agoText(row.received_at, link.now()), tr(`state_${row.state}`))}{' '}
           <ExamLink exam={row.exam} />
           {row.uncertain && <span className="warn"> {tr('study_possible_patient')}</span>}
         </p>

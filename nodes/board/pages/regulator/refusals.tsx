@@ -3,7 +3,7 @@
 import {useState} from 'react';
 
 import {useAlarm} from '../common/alarms';
-import type {Incidents, LinkIncident, RefusedMessage} from '../common/api_types';
+import type {LinkIncident, RefusedMessage} from '../common/api_types';
 import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {usePolling, useReply} from '../common/queries';
@@ -21,7 +21,7 @@ const titleOf = (messages: RefusedMessage[]) =>
 
 /** Rings until the messages are dealt with or muted. */
 export function useRefusals(link: Link) {
-  const [incidents, reload] = useReply<Incidents>(link, 'incidents', isRefusalEvent);
+  const [incidents, reload] = useReply(link, 'incidents', isRefusalEvent);
   usePolling(reload, 15_000); // a centre without a quorum sends no events
   const [muted, setMuted] = useState<string[]>([]);
   const messages = incidents?.refused ?? [];
@@ -81,7 +81,7 @@ export function FailingLinks({links}: {links: LinkIncident[]}) {
           <div key={i}>
             <b>{placeName(one.establishment)}</b> <PhoneLink phone={one.phone} />{' '}
             {joined(
-              tr('link_' + one.cause),
+              tr(`link_${one.cause}`),
               one.since
                 ? tr(one.inbound ? 'reg_hl7_inbound' : 'reg_hl7_outbound', dayAndTime(one.since))
                 : tr('reg_hl7_expiry', dayAndTime(one.certificate_ends_at)),

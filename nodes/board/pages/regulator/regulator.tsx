@@ -15,7 +15,7 @@ import {call as ask, command, randomId, type Link} from '../common/link';
 import {useMessages, usePolling} from '../common/queries';
 import type {ScreenProps} from '../common/screen';
 import {chime} from '../common/sound';
-import type {Event, Exam, Me} from '../common/types';
+import type {Event, Me} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {useDialogStack} from '../design/dialog_stack';
 import {Icon} from '../design/icons';
@@ -62,7 +62,7 @@ function useRegulation(me: Me, link: Link) {
   const chimes = ({alert, kind}: Event) => alert === 'chime' && kind !== 'MessagePosted';
   const nameHolders = () =>
     state.unnamedClaims().forEach(async (item) => {
-      const exam = await ask<Exam>('exams/' + item.exam).catch(() => null);
+      const exam = await ask(`exams/${item.exam}`).catch(() => null);
       state.nameHolder(
         item,
         exam?.timeline.filter((one) => one.event === 'RegulationClaimed').pop()?.by ?? '',
@@ -87,15 +87,15 @@ function useRegulation(me: Me, link: Link) {
   useRequestAlarm(state);
   return {
     state,
-    choose(exam: string) {
+    choose: (exam: string) => {
       state.choose(exam);
       render();
     },
-    leave(exam: string) {
+    leave: (exam: string) => {
       state.leave(exam);
       render();
     },
-    mute() {
+    mute: () => {
       state.alerting.clear();
       render();
     },

@@ -58,7 +58,7 @@ export function receivedAt(item: Item) {
   return Date.parse(item.card.received_at ?? '') || item.since;
 }
 
-/** A board of an earlier release sends no rank. */
+/** The board ranks a card only while its exam is a request. */
 export function rankOf(item: Item) {
   return isVital(item) ? 0 : (item.card.rank ?? 1 + Number(item.urgency[1]));
 }

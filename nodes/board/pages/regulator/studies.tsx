@@ -4,7 +4,7 @@
 import {useState, type ReactNode} from 'react';
 
 import {useAlarm} from '../common/alarms';
-import type {Study, StudyList, UnmatchedStudy} from '../common/api_types';
+import type {Study, UnmatchedStudy} from '../common/api_types';
 import {placeName, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {patientAge, patientName} from '../common/patient';
@@ -25,8 +25,7 @@ import {CloseTask, RecordButton, useHospitalPhones} from './tasks';
 
 /** Images that have stayed without a request ring until they are dealt with or muted. */
 export function useStudies(link: Link) {
-  // A centre of an earlier release refuses the query, and has no studies.
-  const [list] = useReply<StudyList>(link, 'studies', isStudyEvent);
+  const [list] = useReply(link, 'studies', isStudyEvent);
   const [muted, setMuted] = useState<string[]>([]);
   const groups = groupStudies(list?.studies ?? []);
   const alerted = groups.unrequested.filter((one) => one.alerted).map((one) => one.key);
@@ -87,7 +86,7 @@ function StudyCard({screen, kind, study, exam, children}: StudyCardProps) {
       data-exam={exam.exam}>
       <div>
         <h3>
-          <UrgencyCode value={exam.urgency} /> {tr('reg_study_' + kind)}
+          <UrgencyCode value={exam.urgency} /> {tr(`reg_study_${kind}`)}
         </h3>
         <p>
           {placeName(exam.establishment)} <PhoneLink phone={phoneOf(exam.establishment)} />
@@ -111,13 +110,9 @@ function StudyCard({screen, kind, study, exam, children}: StudyCardProps) {
 
 function Candidate({screen, study, todos}: {screen: Screen; study: UnmatchedStudy; todos: Todo[]}) {
   const [exam, reload] = useExam(screen.link, study.exam);
-  if (!exam) return <p className="panel-note">{joined(study.exam, tr('study_' + study.status))}</p>;
+  if (!exam) return <p className="panel-note">{joined(study.exam, tr(`study_${study.status}`))}</p>;
   const isOffer = study.status === 'offered';
-  const task = isOffer ? 'study_offered' : 'study_identity';
-  const todo = todos.find((one) => one.row.exam === exam.exam && one.task.task === task);
-  // Below level 10, where no offer has a reason, an exam's offers are only rejected together.
-  const rejectsSingly =
-    isOffer && [study, ...(exam.candidate_studies ?? [])].some((one) => one.misfit || one.shared_with);
+  const todo = todos.find((one) => one.row.exam === exam.exam && one.task.task === 'study_identity');
   const decide = (action: 'link' | 'dismiss' | 'reject') =>
     openDecision(screen, {action, study, hospital: study.establishment, exam: exam.exam});
   return (
@@ -128,8 +123,8 @@ function Candidate({screen, study, todos}: {screen: Screen; study: UnmatchedStud
         onClick={() => decide('link')}
       />
       <Button label={tr('reg_study_link_other')} onClick={() => openExamSearch(screen, study)} />
-      {rejectsSingly && <Button label={tr('reg_study_reject')} onClick={() => decide('reject')} />}
-      {todo && !rejectsSingly && (
+      {isOffer && <Button label={tr('reg_study_reject')} onClick={() => decide('reject')} />}
+      {todo && !isOffer && (
         <CloseTask
           screen={screen}
           todo={todo}
@@ -190,7 +185,7 @@ interface StudyTableProps {
 function StudyTable({name, studies, firstCount, status, actions}: StudyTableProps) {
   const phoneOf = useHospitalPhones();
   if (studies.length === 0) return null;
-  const title = tr('reg_study_' + name);
+  const title = tr(`reg_study_${name}`);
   const columns = [
     column<UnmatchedStudy>('urgency', () => null),
     column<UnmatchedStudy>('patient', (study) => <StudyPatients study={study} />),
@@ -281,7 +276,7 @@ function Result({result}: UnmatchedStudy) {
   return (
     <>
       <Badge tone={result.verdict === 'negative' ? 'neutral' : 'bad'}>
-        {tr('verdict_' + result.verdict)}
+        {tr(`verdict_${result.verdict}`)}
       </Badge>
       <small>{joined(result.engine, dayAndTime(result.at))}</small>
     </>

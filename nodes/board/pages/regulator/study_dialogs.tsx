@@ -5,7 +5,7 @@ import {useEffect, useState} from 'react';
 
 import {offers, type Values} from '../actions/actions';
 import {FormDialog, reasonField} from '../actions/form_dialog';
-import type {SearchResults, SearchRow, Study, StudyList, UnmatchedStudy} from '../common/api_types';
+import type {SearchResults, SearchRow, Study, UnmatchedStudy} from '../common/api_types';
 import {placeName, tr} from '../common/labels';
 import {call, command} from '../common/link';
 import {patientAge, patientName} from '../common/patient';
@@ -42,7 +42,7 @@ export function sidesOf(study: Study, exam: Exam | null): IdentitySide[] {
 
 /** Why the room did not link an offered study by itself. */
 export function OfferReasons({study: {misfit, shared_with}}: {study: Partial<UnmatchedStudy>}) {
-  const text = joined(misfit && tr('study_' + misfit), shared_with && `${tr('study_shared')} ${shared_with}`);
+  const text = joined(misfit && tr(`study_${misfit}`), shared_with && `${tr('study_shared')} ${shared_with}`);
   return text ? <p className={misfit ? 'callout alert' : 'callout calm'}>{text}</p> : null;
 }
 
@@ -64,8 +64,8 @@ function DecisionDialog({screen, action, hospital, depth, ...decision}: Decision
   const {link} = screen;
   const [exam, , refusal] = useExam(link, decision.exam);
   // The PACS may change the study while the dialog is open.
-  const path = action === 'link' ? `studies?establishment=${encodeURIComponent(hospital)}` : '';
-  const [list] = useReply<StudyList>(link, path, isStudyEvent);
+  const path = action === 'link' ? (`studies?establishment=${encodeURIComponent(hospital)}` as const) : '';
+  const [list] = useReply(link, path, isStudyEvent);
   const study = list?.studies.find((one) => one.study === decision.study.study) ?? decision.study;
   const offer = list?.studies.find((one) => one.study === study.study && one.exam === decision.exam);
   const [checkedKey, setCheckedKey] = useState('');
@@ -127,7 +127,7 @@ function FoundExam({row, onChoose}: {row: SearchRow; onChoose: () => void}) {
       <UrgencyCode value={row.urgency} />
       <div>
         <b>{patientName(sealed) || tr('unknown')}</b> {patientAge(sealed)}
-        <small>{joined(examText(row), dayAndTime(row.received_at), tr('progress_' + row.state))}</small>
+        <small>{joined(examText(row), dayAndTime(row.received_at), tr(`progress_${row.state}`))}</small>
       </div>
       <Button label={tr('reg_study_compare', row.exam)} isSmall onClick={onChoose} />
     </div>
@@ -142,7 +142,7 @@ function FindExamDialog({screen, study}: {screen: Screen; study: UnmatchedStudy}
   const [state, run] = useAction();
   const search = () => {
     const criteria = text.trim() ? {hospital, text: text.trim()} : {hospital, status: 'open'};
-    run(() => call<SearchResults>('search', criteria).then(setResults));
+    run(() => call('search', criteria).then(setResults));
   };
   useEffect(search, []);
   const submit = submitting(() => !state.isBusy && search());

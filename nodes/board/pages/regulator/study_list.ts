@@ -33,7 +33,9 @@ export function studyNumbers({date, accession}: Study) {
 }
 
 export function studyProgress({state, images}: Study) {
-  return state === 'gone' ? tr('study_gone') : joined(trCount('images_count', images), tr('study_' + state));
+  return state === 'gone'
+    ? tr('study_gone')
+    : joined(trCount('images_count', images), state !== 'none' && tr(`study_${state}`));
 }
 
 /** Whether a search result is an exam that can take a study. The room has the last word. */

@@ -1,6 +1,6 @@
 // The tasks of the regulation screen: their alarm, their answers, and the cards of the pressing ones.
 
-import {useState} from 'react';
+import {useState, type ReactElement} from 'react';
 
 import {leftOpen, taskClosing} from '../actions/actions';
 import {AskText, reasonBytes} from '../actions/form_dialog';
@@ -171,7 +171,7 @@ function PhonedAnswers(props: TodoProps) {
   );
 }
 
-const decisions: Record<string, (props: TodoProps) => JSX.Element> = {
+const decisions: Record<string, (props: TodoProps) => ReactElement> = {
   urgency_asked: UrgencyAnswers,
   images_stalled: StalledAnswers,
   phoned_before: PhonedAnswers,

@@ -28,8 +28,10 @@ const stateTones: Partial<Record<SearchRow['state'], Tone>> = {
 export const stateTone = (state: SearchRow['state']) => stateTones[state] ?? 'info';
 
 /** The catalogue's label, or a shorter one where that would not fit a column. */
-export const stateText = (state: ExamState) =>
-  tr(hasText('search_state_' + state) ? 'search_state_' + state : 'state_' + state);
+export function stateText(state: ExamState) {
+  const short = 'search_state_' + state;
+  return tr(hasText(short) ? short : `state_${state}`);
+}
 
 interface Paging {
   first: number;
@@ -51,6 +53,6 @@ export function pagingOf(page: number, total: number): Paging {
 /** A refusal with a reason comes in the user's language. Other texts of the node are in English. */
 export function errorText({code, message, body}: Refused) {
   if (body.why) return capitalise(message);
-  if (hasText('search_error_' + code)) return tr('search_error_' + code);
+  if (hasText('search_error_' + code)) return tr(`search_error_${code}`);
   return code === 'unreachable' ? tr('unreachable') : message || code;
 }

@@ -7,7 +7,7 @@ import {useCallback, useEffect, useMemo, useRef, useState, type ReactNode} from 
 
 import {examHref, navigate, type Query} from '../common/address';
 import type {SearchCriteria, SearchResults, SearchRow} from '../common/api_types';
-import {hasText, language, placeName, tr, trCount} from '../common/labels';
+import {hasText, language, placeName, tr, trCount, type LabelKey} from '../common/labels';
 import {call, type Refused} from '../common/link';
 import {patientName} from '../common/patient';
 import {useLinkState} from '../common/queries';
@@ -113,7 +113,7 @@ function useSearch(criteria: SearchCriteria | null): Search {
       if (number === newest.current) setState({key, results, error, at: Date.now()});
     };
     if (!key) return;
-    call<SearchResults>('search', JSON.parse(key) as SearchCriteria).then(
+    call('search', JSON.parse(key) as SearchCriteria).then(
       (results) => show(results, ''),
       (refused: Refused) => show(null, errorText(refused)),
     );
@@ -246,7 +246,7 @@ function Pager({filters, results, go}: ListPartProps & {results: SearchResults})
     go({...filters, page: to > 1 ? String(to) : ''});
     scrollTo(0, 0);
   };
-  const arrow = (label: string, icon: 'left' | 'right', to: number, disabled: boolean) => (
+  const arrow = (label: LabelKey, icon: 'left' | 'right', to: number, disabled: boolean) => (
     <Button label={tr(label)} icon={icon} isIconOnly disabled={disabled} onClick={() => turn(to)} />
   );
   return (
@@ -292,7 +292,7 @@ const name: Cell = ({patient}) =>
 const birth: Cell = ({patient}) => (
   <span className="number">
     {birthText(patient?.birth_date)}
-    {hasText('sex_' + patient?.sex) && <span className="soft">{' ' + tr('sex_' + patient?.sex)}</span>}
+    {hasText('sex_' + patient?.sex) && <span className="soft">{' ' + tr(`sex_${patient?.sex}`)}</span>}
   </span>
 );
 
@@ -300,14 +300,14 @@ const procedure: Cell = (row) => (
   <>
     <span>{examName(row)}</span>
     <small>
-      <Side exam={row} /> {row.purpose && tr('purpose_' + row.purpose)}
+      <Side exam={row} /> {row.purpose && tr(`purpose_${row.purpose}`)}
     </small>
     <StoredMessages exam={row} />
   </>
 );
 
 const urgency: Cell = (row) => (
-  <span className={'urgency ' + row.urgency} title={tr('urgency_' + row.urgency)}>
+  <span className={'urgency ' + row.urgency} title={tr(`urgency_${row.urgency}`)}>
     <b>{row.urgency.toUpperCase()}</b>
   </span>
 );
@@ -332,7 +332,7 @@ const turnaround: Cell = ({turnaround_ms, late}) => (
 
 function column(sortKey: string, cell: Cell, more?: Partial<Column<SearchRow>>): Column<SearchRow> {
   return {
-    title: tr('search_column_' + sortKey),
+    title: tr(`search_column_${sortKey}`),
     sortKey,
     cell: (row) => <div className={'found-' + sortKey}>{cell(row)}</div>,
     ...more,

@@ -40,7 +40,7 @@ function optionsOf(directory: Directory | null): Record<Choice, Option[]> {
     hospital: placeOptions(directory?.establishments),
     reader: readers.sort((a, b) => compare(a.name, b.name)).map(({id, name}) => [String(id), name]),
     modality: modalities.map((one) => [one, modalityText(firstOf(one))]),
-    urgency: urgencies.map((one) => [one, `${one.toUpperCase()} ${tr('urgency_' + one)}`]),
+    urgency: urgencies.map((one) => [one, `${one.toUpperCase()} ${tr(`urgency_${one}`)}`]),
     state: [
       ['open', tr('search_open')],
       ['finished', tr('search_finished')],
@@ -69,8 +69,8 @@ export function FilterBar({filters, onChange, seesPatients, choosesHospital}: Fi
     if (isWholeDay(wanted.from) && isWholeDay(wanted.until)) onChange({...wanted, page: ''});
   };
   const submit = submitting(() => apply(draft));
-  const field = (key: keyof Filters) => ({
-    label: tr('search_' + key),
+  const field = (key: Choice | 'text' | 'birth_date' | 'from' | 'until') => ({
+    label: tr(`search_${key}`),
     value: draft[key],
     onChange: (value: string) => apply({...draft, [key]: value}),
   });

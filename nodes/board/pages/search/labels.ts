@@ -2,7 +2,7 @@
 
 import {addTexts} from '../common/labels';
 
-addTexts({
+const texts = addTexts({
   search: ['Rechercher', 'Search'],
   search_total: ['{1} examens', '{1} exams'],
   search_total_one: ['{1} examen', '{1} exam'],
@@ -107,3 +107,6 @@ addTexts({
     'This centre’s release has no search yet.',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}

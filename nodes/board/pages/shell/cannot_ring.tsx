@@ -11,7 +11,7 @@ import {useSoundState} from '../common/sound';
 import {Button} from '../design/controls';
 import {isLive} from './outage';
 
-addTexts({
+const texts = addTexts({
   cannot_ring: ['CET ÉCRAN NE REÇOIT PLUS LES ALERTES : {0}', 'THIS SCREEN NO LONGER RECEIVES ALERTS: {0}'],
   cannot_ring_login: ['session terminée, reconnectez-vous', 'session ended, log in again'],
   cannot_ring_session: ['session interrompue', 'session interrupted'],
@@ -19,6 +19,9 @@ addTexts({
   cannot_ring_service: ['service injoignable', 'the service cannot be reached'],
   cannot_ring_silence: ['Couper l’alarme', 'Silence the alarm'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 /** The roles that work waits for. The others only watch. */
 const alertedRoles = [
@@ -108,7 +111,7 @@ function SoundPrompt() {
       className={isMissed ? 'banner floating' : 'sound-prompt'}
       role={isMissed ? 'alert' : 'status'}
       data-region={'sound-' + state}>
-      {tr('sound_' + state)}
+      {tr(`sound_${state}`)}
     </div>
   );
 }
@@ -118,7 +121,7 @@ export function CannotRing({access}: {access: string}) {
   const cause = useCause(access);
   const [isSilenced, setIsSilenced] = useState(false);
   useEffect(() => setIsSilenced(false), [cause]);
-  const title = cause && !isSilenced ? tr('cannot_ring', tr('cannot_ring_' + cause)) : '';
+  const title = cause && !isSilenced ? tr('cannot_ring', tr(`cannot_ring_${cause}`)) : '';
   useAlarm(title, 'p1');
   useWakefulTab();
   const silence = () => (cause === 'login' ? releaseTab() : setIsSilenced(true));

@@ -9,16 +9,20 @@ import {call} from '../common/link';
 import {onWindow, useSignal} from '../common/signal';
 import {Button, useAction} from '../design/controls';
 
-addTexts({
+const texts = addTexts({
   moved_to: ['Vous travaillez maintenant sur le tableau de {0}.', 'You are now working on the board at {0}.'],
   moved_others: ['Autres tableaux :', 'Other boards:'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 const api = '/api/v1/';
+type FilePath = `exports/${string}` | `exams/${string}/report.pdf` | 'service-report.xlsx';
 const openedFileMs = 600_000;
 
 async function fetchLink({pathname, search, target}: HTMLAnchorElement) {
-  const file = await call<File>(pathname.slice(api.length) + search);
+  const file = await call((pathname.slice(api.length) + search) as FilePath);
   const url = URL.createObjectURL(file);
   setTimeout(() => URL.revokeObjectURL(url), openedFileMs);
   if (!target || !window.open(url, target)) download(file.name, file.type, file);

@@ -5,12 +5,15 @@ import type {Link} from '../common/link';
 import {useTicks} from '../common/queries';
 import {worksAlone} from '../local/mode';
 
-addTexts({
+const texts = addTexts({
   list_unavailable: [
     'LISTE DES EXAMENS INDISPONIBLE pendant la coupure. Elle s’affichera dès que possible.',
     'THE LIST OF EXAMS IS UNAVAILABLE during the outage. It will appear as soon as possible.',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 /** True while the page receives the events of a centre that is in service, or that works alone. */
 export function isLive({state}: Link) {

@@ -78,7 +78,7 @@ function HospitalsTrying() {
       {rows.map((row) => {
         const hospital = directory && directory.establishments.find((one) => one.name === row.establishment);
         return (
-          <li>
+          <li key={nameOf(row)}>
             {tr('hospital_trying', placeName(nameOf(row)), durationText(row.first_ms))}{' '}
             {hospital && <PhoneLink number={hospital.phone} />}
           </li>

@@ -34,7 +34,7 @@ export async function logOut() {
   setTimeout(lockHere, timeoutMs);
   await Promise.race([flushDrafts(), ...(canMove() ? [pause(timeoutMs)] : [])]);
   const notified = notifyOtherBoards('logout');
-  const {url = '/'} = await call<{url?: string}>('logout', {});
+  const {url = '/'} = await call('logout', {});
   forgetLogin();
   forgetSavedDrafts();
   root.unmount();
@@ -54,7 +54,7 @@ export let pagePerson = '';
 
 /** @returns null: another person has logged in, and the page is reloading */
 export async function identify(): Promise<Me | null> {
-  const me = await call<Me>('me', undefined, 'GET', '');
+  const me = await call('me', undefined, 'GET', '');
   if (pagePerson && pagePerson !== me.person) {
     forgetLogin();
     startAfresh();
@@ -64,7 +64,7 @@ export async function identify(): Promise<Me | null> {
   actAs(me.person);
   ringFor(me.person);
   rememberLogin(me);
-  if (canMove()) navigator.serviceWorker?.register('/worker.js').catch(() => {});
+  if (canMove() && import.meta.env.PROD) navigator.serviceWorker?.register('/worker.js').catch(() => {});
   loadCatalogue(await call('labels'));
   await Promise.all([restoreDrafts(me), loadDirectory().catch(() => null)]);
   flushDrafts();

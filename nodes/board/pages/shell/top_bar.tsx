@@ -25,7 +25,10 @@ import {screens, sections} from './sections';
 import {ServiceBanner, ServiceIndicator} from './service_banner';
 import {lock, logOut} from './session';
 
-addTexts({menu_my_shifts: ['Mes gardes (agenda .ics)', 'My shifts (.ics calendar)']});
+const menuTexts = addTexts({menu_my_shifts: ['Mes gardes (agenda .ics)', 'My shifts (.ics calendar)']});
+declare global {
+  interface Texts extends Readonly<typeof menuTexts> {}
+}
 
 interface MenuProps {
   me: Me;
@@ -79,7 +82,7 @@ function Menu({me, onClose, onAccount}: MenuProps) {
   );
 }
 
-addTexts({
+const texts = addTexts({
   section_exams: ['Examens', 'Exams'],
   section_exam: ['Examen', 'Exam'],
   section_statistics: ['Statistiques', 'Statistics'],
@@ -89,6 +92,9 @@ addTexts({
   shell_light: ['Thème clair', 'Light theme'],
   shell_dark: ['Thème sombre', 'Dark theme'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 interface TopBarProps {
   me: Me;
@@ -113,11 +119,11 @@ function Navigation({roles, current}: Pick<TopBarProps, 'roles' | 'current'>) {
   return (
     <nav className="navigation" aria-label={tr('shell_navigation')}>
       {roles.map(
-        (role) => screens.get(role) && !isRepeated(role) && item(role, 'screen', tr('screen_' + role)),
+        (role) => screens.get(role) && !isRepeated(role) && item(role, 'screen', tr(`screen_${role}`)),
       )}
       {sections.map(
         ({name, icon, roles: allowed}) =>
-          icon && allowed.some((role) => roles.includes(role)) && item(name, icon, tr('section_' + name)),
+          icon && allowed.some((role) => roles.includes(role)) && item(name, icon, tr(`section_${name}`)),
       )}
     </nav>
   );
@@ -127,7 +133,7 @@ function ThemeSwitch() {
   const other = useTheme() === 'dark' ? 'light' : 'dark';
   return (
     <Button
-      label={tr('shell_' + other)}
+      label={tr(`shell_${other}`)}
       icon={other === 'dark' ? 'moon' : 'sun'}
       kind="quiet"
       isIconOnly
@@ -138,7 +144,7 @@ function ThemeSwitch() {
 
 function NotificationSwitch() {
   const permission = notificationPermission();
-  const label = tr('notifications_' + permission);
+  const label = tr(`notifications_${permission}`);
   if (permission === 'granted') return null;
   const content = (
     <>

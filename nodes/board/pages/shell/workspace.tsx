@@ -20,7 +20,7 @@ import {useRingWatch} from './cannot_ring';
 import {screens, sections} from './sections';
 import {TopBar} from './top_bar';
 
-addTexts({
+const texts = addTexts({
   shell_skip: ['Aller au contenu', 'Skip to content'],
   shell_return: ['Revenir à l’écran', 'Back to your screen'],
   shell_no_page: [
@@ -28,6 +28,9 @@ addTexts({
     'This page does not exist, or your role has no access to it.',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 /** The screen's own alarms have ended with it, so this one repeats until the reload. */
 function BrokenScreen({cause}: {cause: string}) {
@@ -102,7 +105,7 @@ export function Workspace({me, onAccountChanged}: {me: Me; onAccountChanged: () 
     if (parseAddress(location.hash).section !== address.section) return; // it changed after this render
     if (role && isHome && href(address.section) !== home) navigate(home, true);
   }, [role, isHome, address.section, home]);
-  const title = role ? tr(section ? 'section_' + section.name : 'screen_' + role) : '';
+  const title = role ? tr(section ? `section_${section.name}` : `screen_${role}`) : '';
   useEffect(() => setScreenTitle([title, 'Vigie'].filter(Boolean).join(' · ')), [title]);
   useEffect(() => {
     window.scrollTo(0, 0); // it may return a promise, which React would take for a cleanup

@@ -12,13 +12,16 @@ import {Badge} from '../design/layout';
 
 /** `failing` is the centre that a scene is about to kill, or has killed. */
 type Scene = {failing: string};
-const ask = (body?: object) => callAt<Scene>(currentBoard(), 'demonstration', body);
 
 export function FailCentre() {
   const [scene, setScene] = useState<Scene>();
   useEffect(() => {
     if (location.hostname !== '127.0.0.1') return undefined;
-    const load = () => ask().then(setScene, ({code}) => code === 'not_found' && clearInterval(timer));
+    const load = () =>
+      callAt(currentBoard(), 'demonstration').then(
+        setScene,
+        ({code}) => code === 'not_found' && clearInterval(timer),
+      );
     const timer = setInterval(load, 1000);
     return () => clearInterval(timer);
   }, []);
@@ -34,7 +37,7 @@ export function FailCentre() {
           title={tr('start_fail_how')}
           kind="danger"
           isSmall
-          onClick={() => ask({}).catch(() => null)}
+          onClick={() => callAt(currentBoard(), 'demonstration', {}).catch(() => null)}
         />
       )}
     </span>

@@ -1,6 +1,6 @@
 import {addTexts} from '../common/labels';
 
-addTexts({
+const texts = addTexts({
   start_title: ['Démonstration', 'Demonstration'],
   start_summary: [
     'Vigie transmet les examens d’imagerie urgents des hôpitaux aux radiologues de garde. Tous les centres partagent une salle d’attente : un scanner de Marseille peut être lu à Bordeaux. Si un centre tombe en panne, les autres continuent, sans perdre un examen.',
@@ -60,3 +60,6 @@ addTexts({
     'Patients and history are fictitious. Clinical texts are in French, and model-written.',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}

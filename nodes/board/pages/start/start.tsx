@@ -46,10 +46,10 @@ function Roles({links}: Pick<Demonstration, 'links'>) {
         <li key={role}>
           {links[role] ? (
             <a className={i ? 'button' : 'button main'} href={links[role]} target={'vigie-' + role}>
-              {tr('start_' + role)}
+              {tr(`start_${role}`)}
             </a>
           ) : (
-            <Button label={tr('start_' + role)} disabled onClick={() => {}} />
+            <Button label={tr(`start_${role}`)} disabled onClick={() => {}} />
           )}
           <p>{tr(`start_${role}_try`)}</p>
         </li>

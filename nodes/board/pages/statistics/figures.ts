@@ -51,14 +51,14 @@ export function cellText(cell: Cell, decimals = 0) {
 }
 
 function urgencyName(urgency: string) {
-  return urgency.toUpperCase() + (hasText('urgency_' + urgency) ? ' ' + tr('urgency_' + urgency) : '');
+  return urgency.toUpperCase() + (hasText('urgency_' + urgency) ? ' ' + tr(`urgency_${urgency}`) : '');
 }
 
 function turnaround(reply: StatisticsReply): Figure {
   const rows = reply.urgencies;
   const minutes = (seconds: number | null) => (seconds === null ? null : Math.round(seconds / 6) / 10);
   const series = (name: 'median' | 'p90', colour: number) => ({
-    label: tr('statistics_series_' + name),
+    label: tr(`statistics_series_${name}`),
     colour,
     values: rows.map((row) => minutes(row[`${name}_seconds`])),
   });
@@ -79,7 +79,7 @@ function turnaround(reply: StatisticsReply): Figure {
       'column_p90',
       'column_target',
       'column_within',
-    ].map((key) => tr('statistics_' + key)),
+    ].map((key) => tr(`statistics_${key}`)),
     keyColumns: 1,
     minorColumns: [1, 2],
     rows: rows.map((row) => [
@@ -159,9 +159,9 @@ export function figuresOf(reply: StatisticsReply): Figure[] {
 
 /** Every row repeats whose exams and which period it counts, so that files can be joined. */
 export function exportOf(reply: StatisticsReply, figure: Figure): {fileName: string; rows: Cell[][]} {
-  const titles = ['column_scope', 'from', 'to', 'column_zone'].map((key) => tr('statistics_' + key));
+  const titles = ['column_scope', 'from', 'to', 'column_zone'].map((key) => tr(`statistics_${key}`));
   const context = [scopeName(reply), reply.from, reply.to, reply.zone];
-  const parts = ['vigie', tr('statistics_file_' + figure.name), reply.from, reply.to];
+  const parts = ['vigie', tr(`statistics_file_${figure.name}`), reply.from, reply.to];
   if (!reply.complete) parts.push(tr('statistics_file_incomplete'));
   return {
     fileName: parts.join('_') + '.csv',

@@ -43,7 +43,7 @@ export function Filters({query, period, mayChooseHospital}: FiltersProps) {
       <Tabs
         label={tr('statistics_period')}
         tabs={PRESETS.map((days) => ({
-          label: tr('statistics_last_' + days),
+          label: tr(`statistics_last_${days}`),
           isCurrent: days === presetOf(query),
           href: address({last: String(days)}),
         }))}

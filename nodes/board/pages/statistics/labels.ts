@@ -1,6 +1,6 @@
 import {addTexts} from '../common/labels';
 
-addTexts({
+const texts = addTexts({
   statistics_period: ['Période', 'Period'],
   statistics_last_1: ['Aujourd’hui', 'Today'],
   statistics_last_7: ['7 jours', '7 days'],
@@ -80,3 +80,6 @@ addTexts({
   statistics_file_flows: ['origines', 'origins'],
   statistics_file_incomplete: ['incomplet', 'incomplete'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}

@@ -1,7 +1,7 @@
 // A hospital's monthly service report, to print or download. The board supplies all its texts.
 
 import {href, navigate, type Query} from '../common/address';
-import type {ServiceReport, ServiceReportSection} from '../common/api_types';
+import type {ServiceReportSection} from '../common/api_types';
 import {language, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {useReply} from '../common/queries';
@@ -52,9 +52,9 @@ function Choices({link, query, month}: {link: Link; query: Query; month: string}
 export function ServiceReportPage({link, query}: {link: Link; query: Query}) {
   const parameters = new URLSearchParams({hospital: query.hospital ?? '', language: language()});
   if (query.month) parameters.set('month', query.month);
-  const path = query.hospital ? 'service-report?' + parameters : '';
+  const path = query.hospital ? (`service-report?${parameters}` as const) : '';
   const workbook = '/api/v1/service-report.xlsx?' + parameters;
-  const [report, , refusal] = useReply<ServiceReport>(link, path, () => false);
+  const [report, , refusal] = useReply(link, path, () => false);
   return (
     <div className="statistics service-report" data-region="service-report">
       <PageHeader title={report?.title ?? tr('statistics_report')}>

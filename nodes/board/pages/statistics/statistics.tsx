@@ -37,7 +37,7 @@ function exportFile(reply: StatisticsReply, figure: Figure) {
 }
 
 function FigurePanel({reply, figure}: {reply: StatisticsReply; figure: Figure}) {
-  const title = tr('statistics_' + figure.name);
+  const title = tr(`statistics_${figure.name}`);
   const hasBars = figure.bars.series.some(({values}) => values.some((value) => value !== null));
   const hasFractions = (column: number) => figure.rows.some((row) => Number(row[column]) % 1 > 0);
   const table = (
@@ -161,8 +161,8 @@ function Overview({link, address: {query}}: SectionProps) {
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const parameters = new URLSearchParams({...period, zone});
   if (query.hospital) parameters.set('hospital', query.hospital);
-  const path = problemOf(period) ? '' : 'statistics?' + parameters;
-  const [reply, refresh, refusal] = useReply<StatisticsReply>(link, path, () => false);
+  const path = problemOf(period) ? '' : (`statistics?${parameters}` as const);
+  const [reply, refresh, refusal] = useReply(link, path, () => false);
   // The reply says whether this person is limited to one hospital or area.
   const mayChooseHospital =
     link.role !== 'agency' && (!!query.hospital || reply?.scope.kind === 'federation');
@@ -225,13 +225,15 @@ function configurationOf(bars: Bars): ChartConfiguration<'bar', (number | null)[
   const ticks = {color: token('soft'), maxRotation: 0};
   const names = {
     stacked: bars.isStacked,
-    grid: {display: false, borderColor: token('line')},
+    grid: {display: false},
+    border: {color: token('line')},
     ticks: {...ticks, autoSkip: !bars.isHorizontal, autoSkipPadding: 14},
   };
   const amounts = {
     stacked: bars.isStacked,
     suggestedMax: bars.marks && 1.05 * Math.max(...bars.marks.values),
-    grid: {color: token('line-soft'), drawBorder: false},
+    grid: {color: token('line-soft')},
+    border: {display: false},
     ticks: {...ticks, precision: 0, maxTicksLimit: 8},
   };
   return {

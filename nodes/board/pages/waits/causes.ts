@@ -2,11 +2,11 @@
 
 import {actionOf} from '../actions/actions';
 import type {ActionName, CallItem, Wait} from '../common/api_types';
-import {hasText, tr} from '../common/labels';
+import {hasText, tr, type LabelKey} from '../common/labels';
 import type {Alert, Row, Task} from '../common/types';
 import {byUrgency, type ExamList} from '../exam/lists';
 
-/** A task has no wait if its exam is closed, or its node is of an older release. */
+/** A task has no wait if its exam is closed. */
 export interface Cause {
   name: string;
   wait?: Wait;
@@ -14,7 +14,8 @@ export interface Cause {
   alert?: Alert;
 }
 
-export const waitKey = (name: string) => (hasText('wait_' + name) ? 'wait_' : 'task_') + name;
+/** The API types a wait's name as a string. */
+export const waitKey = (name: string) => ((hasText('wait_' + name) ? 'wait_' : 'task_') + name) as LabelKey;
 export const waitText = (name: string) => tr(waitKey(name));
 export const waitOf = (row: Row | undefined, name: string) => row?.waits?.find((one) => one.wait === name);
 export const isDue = (wait?: Wait) => !!wait && wait.stage !== 'not_due';
@@ -119,7 +120,7 @@ export function callOf(row: Row, cause: Cause) {
   return name && actionOf(row, name);
 }
 
-/** The hospital's number for this cause; undefined from an older node. */
+/** The hospital's number for this cause. */
 export function hospitalPhoneOf(row: Row, {name, task}: Cause) {
   return (name === 'critical_result' && row.critical_result?.phone) || task?.phone || row.phone;
 }

@@ -11,7 +11,7 @@ import {criticalText} from '../exam/facts';
 import {PhoneLink} from '../worklist/columns';
 import {joined} from '../worklist/text';
 
-addTexts({
+const texts = addTexts({
   critical_waits: [
     'EN ATTENTE : ni appel noté, ni accusé de réception',
     'PENDING: no call recorded, not acknowledged',
@@ -23,11 +23,14 @@ addTexts({
   critical_known: ['déjà transmis', 'already passed on'],
   critical_hospital: ['l’hôpital', 'the hospital'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 type Known = Pick<Exam, 'exam' | 'flags'> &
   Partial<Pick<Exam, 'sealed' | 'critical' | 'critical_result' | 'callback_phone'>>;
 
-/** A node of an older release has only the flag. */
+/** An exam that is withheld from the user may have only the flag. */
 function resultOf({
   critical_result,
   flags,
@@ -35,7 +38,7 @@ function resultOf({
   callback_phone = '',
 }: Known): CriticalResult | undefined {
   if (critical_result || !flags.includes('critical')) return critical_result;
-  return {finding: critical, phone: callback_phone, settled: false, by: '', told: '', at: ''};
+  return {finding: critical, phone: callback_phone, settled: false, by: '', told: '', at: '', marks: []};
 }
 
 function statusText({settled, told, by, at}: CriticalResult) {
@@ -45,7 +48,7 @@ function statusText({settled, told, by, at}: CriticalResult) {
 }
 
 /** The newest first, each once. A report's only mark needs no more than the line itself. */
-function marksOf({marks = []}: CriticalResult) {
+function marksOf({marks}: CriticalResult) {
   const byContent = new Map(marks.map((one) => [joined(one.author, one.finding, one.text), one]));
   const distinct = marks.filter((one) => [...byContent.values()].includes(one)).reverse();
   return distinct.length > 1 || distinct[0]?.text ? distinct : [];
@@ -59,7 +62,7 @@ function Mark({mark, isKnown, isFolded}: {mark: CriticalMark; isKnown: boolean; 
       {' · ' +
         joined(
           author,
-          purpose && tr('purpose_' + purpose),
+          purpose && tr(`purpose_${purpose}`),
           dayAndTime(at),
           isKnown && tr('critical_known'),
         )}{' '}

@@ -15,7 +15,6 @@ import {causesOf, soundKey, waitText, type Cause} from './causes';
 const followedRowsMax = 100;
 const heardMax = 10000;
 
-/** It stays empty with a node of an older release, which refuses the filter. */
 export function useDueList(link: Link) {
   const endsWait = ({exam}: Event) =>
     list.rows.length <= followedRowsMax && list.rows.some((row) => row.exam === exam);
@@ -30,7 +29,7 @@ function useLockedAlerts(link: Link) {
   usePolling(() => {
     if (!isLocked()) return setAlerts(null);
     const keepLast = () => {};
-    return call<DueAlerts>('due-alerts?role=' + link.role).then((reply) => setAlerts(reply.alerts), keepLast);
+    return call(`due-alerts?role=${link.role}`).then((reply) => setAlerts(reply.alerts), keepLast);
   });
   return isLocked() ? alerts : null;
 }

@@ -2,7 +2,7 @@
 
 import './waits.css';
 
-import {actionOf, commandFields} from '../actions/actions';
+import {actionOf, commandFields, commandOf} from '../actions/actions';
 import type {CallItem, Instruction} from '../common/api_types';
 import {addTexts, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
@@ -16,7 +16,7 @@ import {joined} from '../worklist/text';
 import {changesInjection, mayBeInjected, newestInstruction, pendingInstructions} from './causes';
 import {CriticalLine} from './critical_line';
 
-addTexts({
+const texts = addTexts({
   say_title: ['À dire au téléphone', 'To say on the phone'],
   say_newer: [
     'Une nouvelle consigne est arrivée. Elle n’est pas dans cet appel, et restera à transmettre.',
@@ -34,13 +34,16 @@ addTexts({
   say_instructions: ['Consignes à l’hôpital', 'Instructions to the hospital'],
   say_told: ['à {0}', 'to {0}'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 export function ItemText({item}: {item: CallItem}) {
   const {kind, text, needs_person} = item;
   return (
     <p className="call-item">
       <b className={needs_person || kind === 'finding' ? 'bad' : undefined}>
-        {tr(changesInjection(item) ? 'say_injection' : 'instruction_' + kind)}
+        {tr(changesInjection(item) ? 'say_injection' : `instruction_${kind}`)}
       </b>{' '}
       {text && tr('brief_quote', text)}
     </p>
@@ -62,13 +65,13 @@ export function CallScript({row, say = [], phone}: {row: Row; say?: CallItem[]; 
   return (
     <div className="call-script" data-region="say">
       <p className="soft">
-        <Icon name="phone" /> {joined(tr('say_title'), ...new Set(say.map(({to}) => tr('role_' + to))))}{' '}
+        <Icon name="phone" /> {joined(tr('say_title'), ...new Set(say.map(({to}) => tr(`role_${to}`))))}{' '}
         <PhoneLink phone={phone} />
       </p>
       {say.map((item, index) => (
         <ItemText key={index} item={item} />
       ))}
-      {overtaken && <p className="warn">{tr('code_' + overtaken)}</p>}
+      {overtaken && <p className="warn">{tr(`code_${overtaken}`)}</p>}
     </div>
   );
 }
@@ -120,7 +123,7 @@ export function ResultCall({exam}: {exam: Row & Partial<Exam>}) {
 export async function ackInstructions({role}: Link, exam: Row, isOnlyOpened = false) {
   const action = actionOf(exam, 'ack_instructions');
   if (!action || !pendingInstructions(exam, role).some((one) => !isOnlyOpened || !one.needs_person)) return;
-  await command(action.command, role, {...commandFields(action, exam.exam), only_opened: isOnlyOpened});
+  await command(commandOf(action), role, {...commandFields(action, exam.exam), only_opened: isOnlyOpened});
 }
 
 /** If this fails, the regulators phone the instructions. */
@@ -135,7 +138,7 @@ export function ackReport({exam, unopened, reports = []}: Row & Partial<Exam>) {
 }
 
 function receiptText({receipt, told, received_by, received_at}: Instruction) {
-  const parts = [tr('receipt_' + receipt), told && tr('say_told', told), received_by && `(${received_by})`];
+  const parts = [tr(`receipt_${receipt}`), told && tr('say_told', told), received_by && `(${received_by})`];
   return joined(parts.filter(Boolean).join(' '), dayAndTime(received_at));
 }
 
@@ -150,7 +153,7 @@ export function Instructions({link, exam, onDone}: {link: Link; exam: Row; onDon
       {exam.to_hospital.map((one) => (
         <div key={one.number} className="call-script">
           <ItemText item={one} />
-          <small>{joined(`${one.by} → ${tr('role_' + one.to)}`, dayAndTime(one.at))}</small>{' '}
+          <small>{joined(`${one.by} → ${tr(`role_${one.to}`)}`, dayAndTime(one.at))}</small>{' '}
           <span className={one.receipt === 'pending' ? 'warn' : 'good'}>{receiptText(one)}</span>
         </div>
       ))}

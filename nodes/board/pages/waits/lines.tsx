@@ -18,7 +18,7 @@ import {ExamBrief} from '../exam/brief';
 import {joined} from '../worklist/text';
 import {causesOf, deferralsOf, isDue, lateHospitalWait, waitText, type Cause} from './causes';
 
-addTexts({
+const texts = addTexts({
   waits_owner: ['à traiter par : {0}', 'responsible: {0}'],
   waits_pair: ['régulateur ou assistant', 'regulator or assistant'],
   waits_total: ['attente totale : {0}', 'total wait: {0}'],
@@ -32,6 +32,9 @@ addTexts({
     'Nobody is alerted for this wait meanwhile. Your colleagues see your name and the reason.',
   ],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 /** From whom it is awaited, and since when. */
 export function WaitFacts({cause: {wait, task}, now}: {cause: Cause; now: number}) {
@@ -43,7 +46,7 @@ export function WaitFacts({cause: {wait, task}, now}: {cause: Cause; now: number
       {(wait ? wait.stage === 'duty_head' : task?.overdue) && (
         <Badge tone="warn">{tr('waits_late')}</Badge>
       )}{' '}
-      {joined(owner && tr('waits_owner', tr(owner === 'assistant' ? 'waits_pair' : 'role_' + owner)), since)}
+      {joined(owner && tr('waits_owner', tr(owner === 'assistant' ? 'waits_pair' : `role_${owner}`)), since)}
     </span>
   );
 }

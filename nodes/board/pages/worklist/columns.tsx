@@ -13,7 +13,7 @@ import {Button} from '../design/controls';
 import {Table, type Column, type TableProps} from '../design/table';
 import {Side} from '../exam/facts';
 
-addTexts({
+const texts = addTexts({
   worklist_urgency: ['Urgence', 'Urgency'],
   worklist_patient: ['Patient', 'Patient'],
   worklist_exam: ['Examen', 'Exam'],
@@ -24,13 +24,16 @@ addTexts({
   worklist_more: ['Afficher la suite ({0} autres)', 'Show more ({0} left)'],
   worklist_more_one: ['Afficher le dernier', 'Show the last one'],
 });
+declare global {
+  interface Texts extends Readonly<typeof texts> {}
+}
 
 type ColumnKind = 'urgency' | 'patient' | 'exam' | 'place' | 'status' | 'time' | 'actions';
 
 /** The kind decides the column's width, and its place in a narrow frame. */
 export function column<T>(kind: ColumnKind, cell: (row: T) => ReactNode, title?: string): Column<T> {
   return {
-    title: title ?? tr('worklist_' + kind),
+    title: title ?? tr(`worklist_${kind}`),
     className: 'cell-' + kind,
     isTitleHidden: kind === 'urgency' || kind === 'actions',
     cell,
@@ -63,7 +66,7 @@ export function WorkTable<T>({rows, firstCount = moreCount, ...table}: WorkTable
 
 export function UrgencyCode({value}: {value: string}) {
   return (
-    <b className={'urgency ' + value} title={tr('urgency_' + value)}>
+    <b className={'urgency ' + value} title={tr(`urgency_${value}`)}>
       {value.toUpperCase()}
     </b>
   );

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
+
+import {test} from 'vitest';
 
 import {rankBoards, type Service} from 'pages/common/board_ranking';
 

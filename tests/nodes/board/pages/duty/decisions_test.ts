@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
 
+import {test} from 'vitest';
+
+import type {Wait} from 'pages/common/api_types';
 import type {DeliveryIncident} from 'pages/common/api_types';
 import {alarmOf, decisionsOf, fold} from 'pages/duty/pending_decisions';
 import {vitalsOf, type Situation} from 'pages/duty/situation';
@@ -91,10 +93,9 @@ test('an exam is one decision, whatever its state and however many waits it has'
   assert.deepEqual(idsOf(night([held])), ['critical_result+holdA']);
 });
 
-test('a P0 without a reader sounds only through its wait, unless the node has no waits', () => {
-  const sounds = (waits?: []) =>
-    !!alarmOf(decisionsOf(night([row('A', {urgency: 'p0'})], {incidents: {complete: true, waits}})));
-  assert.deepEqual([sounds([]), sounds()], [false, true]);
+test('a P0 without a reader sounds only through its wait', () => {
+  const sounds = (waits: Wait[]) => !!alarmOf(decisionsOf(night([row('A', {urgency: 'p0', waits})])));
+  assert.deepEqual([sounds([]), sounds([wait('reader', {alert: 'alarm'})])], [false, true]);
 });
 
 test('a deferred wait is no decision, even for a P0 or a task', () => {

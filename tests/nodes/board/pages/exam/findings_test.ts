@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
+
+import {test} from 'vitest';
 
 import {describeFinding} from 'pages/exam/findings';
 
@@ -11,16 +12,11 @@ test('only a negative result reads as negative', () => {
     {verdict: 'doubt', subject: 'fracture'},
     {verdict: 'unknown'},
     {verdict: 'newer'},
-    {finding: 'unrecognised'},
+    {finding: 'unrecognised', verdict: 'positive'},
   ]) {
     assert.equal(described(more).tone, 'warn');
     assert.doesNotMatch(described(more).text, /Négatif|Positif/);
   }
   assert.equal(described({verdict: 'negative', subject: 'fracture'}).text, 'Négatif (recherche : fracture)');
   assert.match(described({verdict: 'unknown', value: 'ERR'}).detail, /« ERR »/);
-});
-
-test('a result without a verdict is judged by its code', () => {
-  assert.equal(described({finding: 'haemorrhage'}).text, 'Positif : hémorragie');
-  assert.match(described({}).text, /^Négatif/);
 });

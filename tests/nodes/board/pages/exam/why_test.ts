@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
+
+import {test} from 'vitest';
 
 import type {Why} from 'pages/common/api_types';
 import {whySentences} from 'pages/exam/timeline';

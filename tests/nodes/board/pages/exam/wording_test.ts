@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
+
+import {test} from 'vitest';
 
 import {loadCatalogue, switchLanguage} from 'pages/common/labels';
 import {examName, worded} from 'pages/exam/wording';

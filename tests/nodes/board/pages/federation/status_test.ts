@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
+
+import {test} from 'vitest';
 
 import type {FederationCentre, FederationState} from 'pages/common/api_types';
 import {centreStatus, STALE_MS, warningOf} from 'pages/federation/status';
@@ -35,6 +36,7 @@ function stateOf(changes: Partial<FederationState> = {}): FederationState {
     waiting: [],
     flows: [],
     latest: [],
+    local_room: {state: 'closed'} as FederationState['local_room'],
     ...changes,
   };
 }

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
+
+import {test} from 'vitest';
 
 import {vitalRequestState, withDetails} from 'pages/hospital/exam_state';
 import {asNewRequest} from 'pages/exam/request_fields';

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
+
+import {test} from 'vitest';
 
 import {urgentText, urgentWaiting, withSharedRows} from 'pages/local/shared_rows';
 

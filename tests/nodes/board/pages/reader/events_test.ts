@@ -1,7 +1,8 @@
 import 'pages/reader/labels';
 
 import assert from 'node:assert/strict';
-import test from 'node:test';
+
+import {test} from 'vitest';
 
 import type {Event} from 'pages/common/types';
 import {announcementOf, soundOf} from 'pages/reader/events';

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import test from 'node:test';
+
+import {test} from 'vitest';
 
 import {compareIdentities, needsIdentityCheck} from 'pages/regulator/identity';
 import {callForStudy} from 'pages/regulator/phone_form';
