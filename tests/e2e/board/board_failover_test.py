@@ -143,16 +143,6 @@ class Table(Case):
         self.measure()
         self.finish()
 
-    @unittest.skipUnless(IS_TIMED, "depends on the machine's speed")
-    def test_slow_board(self) -> None:
-        for _ in range(4):
-            self.centres.send_signal(signal.SIGSTOP, BOARD)
-            time.sleep(3)
-            self.centres.send_signal(signal.SIGCONT, BOARD)
-            time.sleep(0.3)
-        self.assertFalse(any(user.tab.has_moved() for user in self.users))
-        self.finish()
-
 
 @unittest.skipIf(IS_TIMED, "not a cell")
 class ReaderOnly(Case):

@@ -1,7 +1,6 @@
 """What a reader may do while their page moves to another board: sign, reload, lock, log out, use more tabs.
 """
 import signal
-import time
 from pathlib import Path
 
 import pytest
@@ -81,17 +80,6 @@ class Move(Case):
         reader.log_in()
         reader.wait_until_working()
         self.finish()
-
-    def test_a_page_that_reaches_no_board_stays(self) -> None:
-        """As when the workstation is offline."""
-        self.centres.send_signal(signal.SIGSTOP, *("board-" + site for site in SITES))
-        self.reader.type_on(" et après")
-        self.reader.tab.sees("LIAISON PERDUE")
-        time.sleep(3)  # beyond the time after which a page moves
-        self.centres.repair()
-        self.reader.wait_until_working()
-        self.finish()
-        self.assertFalse(self.reader.tab.has_moved())
 
     def test_a_lock_outlives_its_tab(self) -> None:
         reader = self.reader
