@@ -84,5 +84,5 @@ def plant(copy: pathlib.Path) -> None:
         there.chmod((ROOT / name).stat().st_mode)
     for there in copy.rglob("*"):
         name = str(there.relative_to(copy))
-        if there.is_file() and name not in names and not name.startswith("build/"):
+        if there.is_file() and name not in names and not name.startswith(("build/", "node_modules/")):
             there.unlink()

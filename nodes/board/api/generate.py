@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Builds the board's OpenAPI document, and the pages' TypeScript types, from the fragments in this folder.
+"""Builds the board's OpenAPI document from the fragments in this folder.
 
 A fragment is a part of an OpenAPI 3.0.3 document. README.md lists the abbreviations that it may use.
 """
@@ -17,7 +17,6 @@ sys.path.append(str(Path(__file__).resolve().parents[3] / "messages/replies/gene
 from protocol_schemas import Json, Protocol  # noqa: E402
 from reply_headers import HeaderError, Replies  # noqa: E402
 from reply_schemas import ReplySchemas  # noqa: E402
-from typescript import declarations  # noqa: E402
 
 FOLDER = Path(__file__).resolve().parent
 PREFIX = "/api/v1"
@@ -200,7 +199,6 @@ def build() -> Json:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--openapi", type=Path, metavar="FILE", help="write the OpenAPI document, as JSON")
-    parser.add_argument("--types", type=Path, metavar="FILE", help="write the TypeScript declarations")
     arguments = parser.parse_args()
     try:
         document = build()
@@ -208,8 +206,6 @@ def main() -> None:
         sys.exit(f"nodes/board/api: {error}")
     if arguments.openapi:
         arguments.openapi.write_text(json.dumps(document, ensure_ascii=False, separators=(",", ":")), "utf-8")
-    if arguments.types:
-        arguments.types.write_text(declarations(document), "utf-8")
 
 
 if __name__ == "__main__":

@@ -234,8 +234,8 @@ class Outage(Web):
         reader = self.at("marseille", "109")
 
         def warnings():
-            route = f"exams/{exam}/read-back?reason=avis"  # the exam is not this reader's
-            return reader.ask(route, {"text": "Hématome frontal droit."})["warnings"]
+            route = f"exams/{exam}/read-back"  # the exam is not this reader's
+            return reader.ask(route, {"text": "Hématome frontal droit."}, reason="avis")["warnings"]
         kill(self.nodes.running.pop("lyon"), self.nodes.running.pop("bordeaux"))
         wait_until("no leader", lambda: not reader.ask("status")["has_leader"], 60)
         self.assertEqual(warnings(), ["opposite_side"])
