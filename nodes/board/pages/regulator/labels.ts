@@ -232,6 +232,10 @@ const texts = addTexts({
     'Les images ne seront plus proposées pour cet examen. Sans autre examen, elles restent parmi les images sans demande.',
     'The images are no longer offered for this exam. Without another exam, they stay among the images without a request.',
   ],
+  reg_study_reject_linked: [
+    'Ces images viennent d’être rattachées à cet examen. Si c’est une erreur, détachez-les depuis sa fiche.',
+    'These images have just been linked to this exam. If that is a mistake, unlink them from its record.',
+  ],
   reg_study_reject_confirm: ['Ne plus proposer', 'Stop offering'],
   reg_study_reject_done: ['Images écartées pour {0}', 'Images ruled out for {0}'],
   reg_study_unlink: ['Détacher', 'Unlink'],

@@ -75,6 +75,9 @@ function DecisionDialog({screen, action, hospital, depth, ...decision}: Decision
   const key = JSON.stringify(comparisons);
   const needsCheck = action === 'link' && needsIdentityCheck(comparisons);
   const isShown = !decision.exam || !!exam;
+  // A rejection is sent as `unlink`, which would take a study that is linked by now away from its exam.
+  const isLinkedMeanwhile =
+    action === 'reject' && !!exam?.linked_studies?.some((one) => one.study === study.study);
   const target = decision.exam ? {exam: decision.exam} : {establishment: hospital};
   const send = async ({reason}: Values) => {
     await command('settle_study', link.role, {
@@ -102,7 +105,8 @@ function DecisionDialog({screen, action, hospital, depth, ...decision}: Decision
       region="study-decision"
       isWide={sides.length > 2}
       onClose={screen.closeDialog}
-      text={tr(`reg_study_${action}_how`)}
+      text={!isLinkedMeanwhile && tr(`reg_study_${action}_how`)}
+      isBlocked={isLinkedMeanwhile}
       fields={[reasonField()]}
       review={() => ({content: check, isPassed: isShown && (!needsCheck || checkedKey === key)})}
       confirm={label}
@@ -111,6 +115,7 @@ function DecisionDialog({screen, action, hospital, depth, ...decision}: Decision
       {isShown ? <IdentityComparison sides={sides} /> : <p className="soft">{tr('loading')}</p>}
       {offer && <OfferReasons study={offer} />}
       {study.patients.length > 1 && <p className="callout alert">{tr('reg_study_two_patients')}</p>}
+      {isLinkedMeanwhile && <Trouble text={tr('reg_study_reject_linked')} />}
       {refusal && <Trouble text={refusal.message} />}
     </FormDialog>
   );
