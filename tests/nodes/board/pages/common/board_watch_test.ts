@@ -34,12 +34,15 @@ test('a page stays with a board that is only slow', async () => {
   const desk = new Workstation();
   const page = await desk.open();
   for (let round = 0; round < 4; round++) {
-    desk.home.state = 'silent';
+    desk.home.state = 'paused';
+    const query = follow(page.call('status'));
     await pass(3000);
-    desk.home.state = 'serving';
-    await pass(1100);
+    assert.equal(query.state, 'pending');
+    desk.home.resume();
+    await pass(300);
+    assert.equal(query.state, 'done');
   }
-  assert.equal(page.movedAt(), 0);
+  assert.deepEqual([page.movedAt(), page.session.state.up], [0, true]);
 });
 
 test.for([5000, 8000, 9000, 11_000, 30_000])(

@@ -137,7 +137,9 @@ test('an unsaved text survives a crash, encrypted, and returns only to its autho
   await pass(100);
   const copies = () => Object.keys(localStorage).filter((name) => name.startsWith('vigie.unsaved'));
   assert.equal(copies().length, 1);
-  assert.doesNotMatch(Buffer.from(localStorage.getItem(copies()[0])!, 'hex').toString(), /Dissection/);
+  const stored = localStorage.getItem(copies()[0])!;
+  assert.match(stored, /^([0-9a-f]{2})+$/);
+  assert.doesNotMatch(Buffer.from(stored, 'hex').toString(), /Dissection/);
   desk.home.state = 'serving';
 
   const colleague = await openEditor(desk, {...singleBoard, person: '102', draft_key: '02'.repeat(32)});

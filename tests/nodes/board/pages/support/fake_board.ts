@@ -21,8 +21,8 @@ export const holdsMs = 20_000;
 const refusal = (code: string, more: Json = {}) => Response.json({code, text: code, ...more}, {status: 409});
 
 export class FakeBoard {
-  /** `down` refuses connections at once; `silent` never answers. */
-  state: Service | 'silent' = 'serving';
+  /** `down` refuses connections at once; `silent` never answers; `paused` answers after resume(). */
+  state: Service | 'silent' | 'paused' = 'serving';
   readonly received: Received[] = [];
   readonly sockets = new Set<FakeSocket>();
   readonly drafts = new Map<string, Listed>();
@@ -34,6 +34,7 @@ export class FakeBoard {
   takesTickets = true;
   private faults: {path: string; fault: Fault}[] = [];
   private revision = 0;
+  private readonly queued: (() => void)[] = [];
 
   /** @param marks All boards share them. */
   constructor(
@@ -45,6 +46,17 @@ export class FakeBoard {
   kill() {
     this.state = 'down';
     this.sockets.forEach((socket) => socket.close());
+  }
+
+  /** Ends a pause, and answers in order what has arrived during it. */
+  resume() {
+    this.state = 'serving';
+    this.queued.splice(0).forEach((work) => work());
+  }
+
+  whenRunning(work: () => void) {
+    if (this.state === 'paused') this.queued.push(work);
+    else work();
   }
 
   /** The next requests whose paths start so meet these faults, one each. */
@@ -67,7 +79,12 @@ export class FakeBoard {
 
   async fetch(url: URL, {method = 'GET', body, headers = {}, signal}: RequestInit) {
     signal?.throwIfAborted();
-    if (this.state === 'silent') await new Promise((_, reject) => signal?.addEventListener('abort', reject));
+    if (this.state === 'silent' || this.state === 'paused') {
+      await new Promise<void>((resolve, reject) => {
+        signal?.addEventListener('abort', reject);
+        if (this.state === 'paused') this.queued.push(resolve);
+      });
+    }
     if (this.state === 'down') throw new TypeError('connection refused');
     if (url.pathname === '/readyz') {
       const {state} = this;
@@ -129,24 +146,30 @@ export class FakeSocket {
     private readonly board: FakeBoard,
     readonly url: URL,
   ) {
-    setTimeout(() => {
+    const connect = () => {
       if (board.state === 'down') this.close();
       if (board.state === 'silent' || this.readyState !== FakeSocket.CONNECTING) return;
       this.readyState = FakeSocket.OPEN;
       board.sockets.add(this);
       this.deliver({op: 'attached', site: board.site});
       this.onopen();
-    });
+    };
+    setTimeout(() => board.whenRunning(connect));
   }
 
   /** From the board to the page. */
   deliver(message: Json) {
-    const isThrough = this.readyState === FakeSocket.OPEN && this.board.state !== 'silent';
-    if (isThrough) this.onmessage({data: JSON.stringify(message)});
+    this.board.whenRunning(() => {
+      const isThrough = this.readyState === FakeSocket.OPEN && this.board.state !== 'silent';
+      if (isThrough) this.onmessage({data: JSON.stringify(message)});
+    });
   }
 
   send(text: string) {
-    const {mark} = JSON.parse(text);
+    this.board.whenRunning(() => this.answerHeartbeat(JSON.parse(text)));
+  }
+
+  private answerHeartbeat({mark}: Json) {
     const {state, isLocked, beat} = this.board;
     setTimeout(() => {
       const local = state === 'alone' ? {is_active: true} : null;
