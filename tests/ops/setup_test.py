@@ -83,10 +83,12 @@ class FirstRun(unittest.TestCase):
         script = self.folder / "nodes/board/pages/install"
         script.parent.mkdir(parents=True)
         shutil.copy(OPS.parent / "nodes/board/pages/install", script)
-        (self.folder / "package.json").touch()
         (self.folder / "npm").touch(0o755)
-        steps = ("1", "", 0, 1), ("1", "", 0, 1), ("2", "false", 69, 2), ("2", "", 0, 3)
-        for lock, npm, code, calls in steps:
+        (self.folder / "node").touch(0o755)
+        steps = (("1", "", "", 0, 1), ("1", "", "", 0, 1), ("2", "false", "", 69, 2),
+                 ("2", "", "false", 69, 3), ("2", "", "", 0, 4))
+        for lock, npm, bundler, code, calls in steps:
+            (self.folder / "node").write_text(f"#!/bin/sh\n{bundler}\n")
             (self.folder / "package-lock.json").write_text(lock)
             (self.folder / "npm").write_text(f'#!/bin/sh\necho "$*" >>calls; mkdir -p node_modules\n{npm}\n')
             self.assertEqual(self.output(script)[0], code)
