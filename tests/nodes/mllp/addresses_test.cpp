@@ -4,6 +4,7 @@
 #include <future>
 
 #include "nodes/dns/name_resolver.hpp"
+#include "nodes/hospital/inbox.hpp"
 #include "nodes/mllp/stream.hpp"
 #include "tests/nodes/mllp/door_fixture.hpp"
 

@@ -17,11 +17,9 @@ class ReadsAlone : public ::testing::Test {
   }
 
   PartRig rig_;
-  Halting halting_{rig_.shell};
   Peers peers_{rig_.shell};
-  Proposals proposals_{rig_.shell, halting_, [](Pending&, const Answer&) {}};
   std::vector<std::uint64_t> served_;
-  Reads reads_{rig_.shell, peers_, proposals_, [this](Now, const Wish& wish) {
+  Reads reads_{rig_.shell, peers_, [this](Now, const Wish& wish) {
                  served_.push_back(std::get<Query>(wish.what).query);
                }};
 };
