@@ -107,7 +107,7 @@ void count_command(telemetry::RoomMetrics& metrics, const Command& command, cons
 void Host::apply(Now now, const std::vector<LogEntry>& entries) {
   failpoint(Failpoint::apply_before);
   const LogIndex from = room().applied();
-  const bool was_too_old = room().level() < level_min;
+  const bool was_too_old = room().directory().version > 0 && room().level() < level_min;
   room::Effects effects;
   for (const LogEntry& entry : entries) {
     if (halting_.stops_before(entry)) break;
@@ -143,7 +143,7 @@ void Host::apply(Now now, const std::vector<LogEntry>& entries) {
     leadership_.clock_corrected(now);
     shell_.ports.publish(batches_.fresh());  // the subscribers' cards have the old dates
   }
-  if (was_too_old && room().level() >= level_min && room().directory().version > 0) {
+  if (was_too_old && room().level() >= level_min) {
     proposals_.resend(now, true);
     shell_.ports.publish(batches_.fresh());  // with the deliveries that have waited
   }

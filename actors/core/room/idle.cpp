@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/core/room/rules/levels.hpp"
 #include "actors/core/room/rules/reports.hpp"
 #include "messages/types/protocol/event.hpp"
 
@@ -76,13 +77,17 @@ bool needs_only_tidying(const Exam& exam) {
   }
 }
 
+/// A node escalates as soon as it runs this release, which is before the level rises.
+FedTime upgrade_time(const State& state, FedTime now) {
+  return levels::knows_idle_exams(state.scalars().level) ? state.scalars().level_12_at : now;
+}
+
 bool is_too_recent(const State& state, FedTime received_at, FedTime now) {
-  return now - received_at < idle_after &&
-         state.scalars().level_12_at - received_at < left_over_after;
+  return now - received_at < idle_after && upgrade_time(state, now) - received_at < left_over_after;
 }
 
 bool is_inactive_long_enough(const State& state, const Exam& exam, FedTime last, FedTime now) {
-  const Millis before_upgrade = age_of(state, last, state.scalars().level_12_at);
+  const Millis before_upgrade = age_of(state, last, upgrade_time(state, now));
   if (has_unseen_critical(exam)) return before_upgrade >= idle_after;
   if (before_upgrade >= left_over_after && needs_only_tidying(exam)) return true;
   return age_of(state, last, now) >= idle_after;

@@ -146,17 +146,19 @@ void Publisher::reset(const AppliedBatch& fresh, ClientMessages& out) {
   }
   for (const ReaderState& reader : fresh.readers) view_->set_reader(reader);
   for (const PackedCard& card : fresh.packed_cards) view_->replace_card(card);
-  for (auto& [address, subscriber] : subscribers_) send_gap(subscriber, out);
+  // A client takes a Gap with from == to for the first part of a longer view, and keeps waiting.
+  const LogIndex newest = index_ ? previous(index_) : LogIndex{};
+  for (auto& [address, subscriber] : subscribers_) {
+    subscriber.cursor = std::min(subscriber.cursor, newest);
+    send_gap(subscriber, out);
+  }
 }
 
 void Publisher::restore(const std::vector<Subscriber>& subscribers, const AppliedBatch& fresh,
                         ClientMessages& out) {
-  // A client takes a Gap with from == to for the first part of a longer view, and keeps waiting.
   // From 0 it would not count as a gap, but as a first view.
-  const LogIndex newest = fresh.to ? previous(fresh.to) : LogIndex{};
-  for (const Subscriber& subscriber : subscribers) {
-    add(subscriber).cursor = std::min(std::max(subscriber.cursor, LogIndex{1}), newest);
-  }
+  for (const Subscriber& subscriber : subscribers)
+    add(subscriber).cursor = std::max(subscriber.cursor, LogIndex{1});
   reset(fresh, out);
 }
 

@@ -183,8 +183,8 @@ class Released(EndToEnd):
                    lambda: waiting() == [alone["exams"], alone["stored_messages"]], TIMEOUT)
         wait_until("the release's level", lambda: nodes.gauge("vigie_state_level") == level, TIMEOUT)
         if level < LEVEL_MIN:
-            wait_until("the local room to rise alone",
-                       lambda: f"level_raised from={level} to={LEVEL_MIN} room=local" in nodes.log("lyon"), TIMEOUT)
+            risen = f"level_raised site=lyon from={level} to={LEVEL_MIN} room=local"
+            wait_until("the local room to rise alone", lambda: risen in nodes.log("lyon"), TIMEOUT)
             self.assertEqual(nodes.gauge("vigie_state_level"), level, "the shared room needs a quorum")
         nodes.spawn("bordeaux")
         wait_until("a quorum to serve", lambda: nodes.is_ready("lyon"), TIMEOUT)

@@ -5,6 +5,7 @@ import re
 import shlex
 import shutil
 import urllib.error
+import urllib.request
 from pathlib import Path
 
 import pytest
@@ -53,11 +54,12 @@ class Documents(Guard):
         board = self.nodes.start_board(people=people)
         self.address, self.logins = board.address, {person: board.log_in(person) for person in people}
 
-    def download(self, query="", person=HOSPITAL):
+    def download(self, query="", person=HOSPITAL, reason=None):
         """@return The status, the headers and the body."""
         address = f"{self.address}/api/v1/exams/{self.exam}/report.pdf?{query}"
+        request = urllib.request.Request(address, headers={"X-Vigie-Reason": reason} if reason else {})
         try:
-            with self.logins[person].opener.open(address, timeout=TIMEOUT) as reply:
+            with self.logins[person].opener.open(request, timeout=TIMEOUT) as reply:
                 return reply.status, reply.headers, reply.read()
         except urllib.error.HTTPError as error:
             return error.code, error.headers, error.read()
@@ -150,7 +152,7 @@ class Documents(Guard):
             status, _, body = self.download(person=person)
             self.assertIn(status, (403, 404, 409), person)
             self.assertNotIn(b"ROUX", body)
-        self.assertEqual(self.download("reason=relecture", OTHER_READER)[0], 200)
+        self.assertEqual(self.download("", OTHER_READER, "relecture")[0], 200)
         trail = self.nodes.vigie("audit", "list", "--json", config=self.nodes.person(AUDITOR))
         self.assertIn("relecture", trail)
         self.check_that_the_signer_leaves()

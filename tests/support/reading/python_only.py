@@ -52,7 +52,7 @@ def wrong_settings_are_explained(user: User) -> None:
     fails(user, "not a board's URL", VIGIE_BOARDS=address)
     fails(user, "not a board's URL", VIGIE_BOARDS="http://127.0.0.1:port")
     fails(user, "no board has this URL", VIGIE_BOARDS=f"http://127.0.0.1:{user.relay.port}/wrong")
-    fails(user, "0.2.0 or older", VIGIE_BOARDS=f"http://{address}/old")
+    fails(user, "a release before 0.4.0", VIGIE_BOARDS=f"http://{address}/old")
     fails(user, "redirects are not followed", VIGIE_BOARDS=f"http://{address}/moved")
     fails(user, address, VIGIE_BOARDS=f"http://{address}/socket")
     expect.assertNotIn("/followed", OtherServer.paths)

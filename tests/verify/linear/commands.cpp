@@ -113,7 +113,8 @@ bool has_single_session(Role role) {
 void Commands::run() {
   out.predicted = true;
   const bool founding =
-      m.directory_.version == 0 && std::holds_alternative<ApplyDirectory>(p.command);
+      m.directory_.version == 0 && (std::holds_alternative<ApplyDirectory>(p.command) ||
+                                    std::holds_alternative<SetLevel>(p.command));
   if (!std::holds_alternative<Attach>(p.command) && !founding) {
     p.session ? authorise() : authorise_node();
   }
@@ -447,6 +448,7 @@ void Commands::operator()(const ApplyDirectory& c) {
   Level level = is_first && needs_level_9(brought) ? Level{9} : m.level_;
   if (is_first && needs_level_10(brought)) level = Level{10};
   if (is_first && needs_level_11(brought)) level = Level{11};
+  level = std::max(level, m.level_);  // it may have been set before the first directory
   if (level < Level{6}) drop_dates_and_viewers(brought);
   if (level < Level{9}) drop_level_9_fields(brought);
   if (c.is_from_older_client) inherit_level_9_fields(m.directory_, brought);

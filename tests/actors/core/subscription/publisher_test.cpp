@@ -150,6 +150,15 @@ TEST(Publisher, ResumingFromACursorSkipsAndRepeatsNothing) {
   }
 }
 
+TEST(Publisher, AFreshViewAtASubscribersOwnIndexIsCompleteToo) {
+  Publisher publisher(std::make_unique<actors::ReaderView>());
+  Output output;
+  publisher.restore({{{anna, 1}, annas, seeing(), {5}}}, *fresh(5, {}), output.messages);
+  publisher.apply(fresh(5, {}, {anna_with(6)}), output.messages);  // as after a clock correction
+  ASSERT_EQ(output.messages.size(), 2u);
+  EXPECT_LT(output.gap(1).from, output.gap(1).to);
+}
+
 TEST(Publisher, RestoredSubscribersGetAGapThatAClientTakesAsComplete) {
   for (const std::uint64_t cursor : {0u, 3u, 5u}) {
     Publisher publisher(std::make_unique<actors::ReaderView>());

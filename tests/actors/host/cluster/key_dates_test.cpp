@@ -12,7 +12,7 @@ constexpr SiteId entry_centre = lyon;
 struct Dated {
   explicit Dated(Millis from, Millis until) : c(with(from, until)) {
     c.elect();
-    c.require([&] { return c.host(entry_centre).room().directory().version == 2; });
+    c.require([&] { return c.host(entry_centre).room().directory().version == 1; });
   }
   static Options with(Millis from, Millis until) {
     Options options;
@@ -29,23 +29,6 @@ struct Dated {
   static UtcTime minute_before(UtcTime now) { return now - Millis{now.value % (1_min).value}; }
   Cluster c;
 };
-
-TEST(KeyDates, OfAFoundingFileCountOnceTheLevelKnowsThem) {
-  Dated d(0_ms, 1_h);
-  for (const SiteId site : three_sites) {
-    d.c.require([&] { return d.c.host(site).room().directory().version == 2; });
-    EXPECT_TRUE(d.c.host(site).room().directory().key(room::test::key_of(p_anne))->until);
-  }
-  d.c.run(3_min);
-  EXPECT_EQ(d.c.host(entry_centre).room().directory().version, 2u) << "once";
-}
-
-TEST(KeyDates, AFoundingFileThatSaysNothingNewIsAppliedOnce) {
-  Cluster c;
-  c.elect();
-  c.run(10_s);
-  EXPECT_EQ(c.host(entry_centre).room().directory().version, 1u);
-}
 
 TEST(KeyDates, AKeyThatEndsIsTurnedAwayAndItsSessionEndsWithTheLease) {
   Dated d(0_ms, 3_min);

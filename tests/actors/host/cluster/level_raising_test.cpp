@@ -20,7 +20,7 @@ void limit_to(Cluster& c, SiteId site, Level level) {
 }
 
 TEST(Levels, TheFirstDirectoryIsAppliedAtTheNewestLevel) {
-  Cluster c({.change_founding = [](Directory& d) { d.keys.back().until = {4'000'000'000'000}; }});
+  Cluster c({.change_founding = [](Directory& d) { d.keys.back().until = {6'000'000'000'000}; }});
   c.require([&] { return c.host(lyon).room().directory().version > 0; });
   EXPECT_EQ(c.host(lyon).room().level(), level_max);
   c.run(5_s);

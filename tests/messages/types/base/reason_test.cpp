@@ -25,7 +25,7 @@ TEST(Reasons, EachHasANameOfItsOwnAndWordsInEveryLanguage) {
     EXPECT_EQ(french.empty(), reason.why == Why::command) << number;
     EXPECT_EQ((english + french).find('%'), std::string::npos) << english << " / " << french;
   }
-  EXPECT_EQ(known, static_cast<int>(Why::task_has_new_item)) << "a number without words";
+  EXPECT_EQ(known, static_cast<int>(Why::node_too_old)) << "a number without words";
 }
 
 TEST(Reasons, AreFilledWithWhatTheyAreAbout) {
