@@ -21,8 +21,12 @@ Level LevelRaising::reachable_level(Now now) const {
   // A local room otherwise keeps the level of its opening, so that every centre can import from it.
   if (settings_.local_room) return level_min;
   Level of_all = level_max;
-  // The peers include a centre that is rejoining, and so is no member for a moment.
-  for (const auto& [site, peer] : peers_.all()) of_all = std::min(of_all, supported_by(now, site));
+  for (const Member& member : replica_.members())
+    of_all = std::min(of_all, supported_by(now, member.site));
+  // A centre that rejoins is no member for a moment. One that a recovery gave up is not heard.
+  for (const auto& [site, peer] : peers_.all()) {
+    if (const Level level = supported_by(now, site)) of_all = std::min(of_all, level);
+  }
   if (shell_.leads && of_all >= level_min) return of_all;
   // A follower asks too, because a leader of 0.4.0 would wait for the absent members.
   const auto is_ready_voter = [&](const Member& member) {

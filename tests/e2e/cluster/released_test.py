@@ -69,11 +69,12 @@ class Sample(Nodes):
             file.write_text(re.sub(r"(?<=127\.0\.0\.1:)\d+", lambda port: str(int(port[0]) - first + base),
                                    file.read_text("utf-8")), "utf-8")
 
-    def serve(self) -> None:
+    def serve(self, *only: str) -> None:
         """Starts the nodes that do not run yet, and waits until they serve at the newest level."""
-        for site in set(self.sites) - set(self.running):
+        sites = only or self.sites
+        for site in set(sites) - set(self.running):
             self.spawn(site)
-        wait_until("the nodes to be ready", lambda: all(map(self.is_ready, self.sites)), TIMEOUT)
+        wait_until("the nodes to be ready", lambda: all(map(self.is_ready, sites)), TIMEOUT)
         newest = int(re.findall(r'level_max="(\d+)"', self.http("lyon", "/metrics"))[0])
         wait_until(f"level {newest}", lambda: self.gauge("vigie_state_level") == newest, TIMEOUT)
 
@@ -193,6 +194,13 @@ class Released(EndToEnd):
         wait_until("the shared room to take them", lambda: waiting() == [0, 0], TIMEOUT)
         self.assertEqual(nodes.gauge("vigie_local_room_failed_replays_total"), 0)
         nodes.catch_up()
+
+    def test_a_centre_with_old_data_is_recovered_alone_and_reaches_the_newest_level(self) -> None:
+        nodes = self.unpack("f750e0e0")
+        nodes.use_free_ports()
+        nodes.vigie("recover", nodes.path("lyon/data"), "--lost", "bordeaux", "--lost", "marseille",
+                    config=None)
+        nodes.serve("lyon")
 
     @pytest.mark.short
     def test_every_backup_restores_to_its_recorded_digest(self) -> None:
