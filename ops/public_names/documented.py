@@ -7,8 +7,8 @@ PAGES = ("ops/docs/sdk.md", "ops/docs/reading-clients.md")
 #: What the library alone uses, in the headers that those pages name as the reference.
 INTERNAL = re.compile(r"(?s)(\n private:|// What the client tells|class (Lane|SessionRouter) \{).*?\n\};")
 #: Types and members that the documented ones need, or that the pages name only in prose.
-IMPLIED = {"Reason", "Request", "Concern", "Centre", "Endpoint", "address", "text_of", "frames", "local_frames",
-           "local_news"}
+IMPLIED = {"Reason", "Request", "Concern", "Centre", "Endpoint", "address", "text_of", "frames",
+           "local_frames", "local_news"}
 NAMESPACES = {"vigie", "client", "settings", "link"}
 
 

@@ -85,7 +85,7 @@ def struct_keys(declared: Replies, struct: Struct, path: str) -> Iterator[str]:
 
 
 def replies() -> Iterator[str]:
-    """A reply is a struct that no other one contains or extends, or that the last release lists as a reply."""
+    """A reply is a struct that no other one contains or extends, or that the last release lists as one."""
     declared = Replies()
     parts: set[str] = set()
     for struct in declared.structs.values():
