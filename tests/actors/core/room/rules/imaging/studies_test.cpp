@@ -245,7 +245,7 @@ TEST(Studies, ASecondPatientUnderALinkedUidTakesTheLinkOff) {
 }
 
 TEST(Studies, AReportOnAWrongStudyDoesNotCoverTheRightOne) {
-  for (const auto [is_unlinked_first, images] :
+  for (const auto& [is_unlinked_first, images] :
        {std::pair{false, 280u}, {true, 280u}, {false, 1u}, {true, 1u}}) {
     ImagingNight night;
     Actor& anne = night.read(p_anne);
