@@ -126,8 +126,8 @@ void Serving::handle(Now now, ClientInput& in, ClientRequest& request) {
     refused.answer.request = request.request;
     outbox_.to_client(in.connection, std::move(refused));
   };
-  // A node that is catching up has an old directory, and another node may already have
-  // taken this request. The client must send it again, and not report it as refused.
+  // A node that is catching up has an old directory, and another node may already have taken this
+  // request. The client must send it again, and not report it as refused.
   const bool is_catching_up = !replica_.leader() || room_.applied() < replica_.commit_bound();
   const bool is_behind_client = is_catching_up && room_.applied() < request.seen;
   const auto refuse_by_state = [&](const Error& error) {

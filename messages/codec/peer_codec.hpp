@@ -83,7 +83,7 @@ struct SiteStatus {
   std::uint32_t undelivered = 0;     ///< reports that it owes to hospitals
   std::string version;               ///< of its program
   bool archive_complete = true;      ///< false while it fetches closed exams that it missed
-  bool intake_stopped = false;       ///< its disk has only its reserve left (design D17)
+  bool intake_stopped = false;       ///< its disk has only its reserve left
   replica::LogPosition kept;         ///< committed and on its disk: it will never say less (D16)
   bool archive_checked = false;      ///< its archive was read since its start, and is right
   LogIndex halted_at;                ///< it applies nothing from here on; 0: it applies everything

@@ -1,7 +1,7 @@
 // Character sets of HL7 v2 in France: their names in MSH-18, and how a message is read and written.
 //
 // messages/encoding does the conversion. Bytes that cannot be read never refuse an order: they
-// become U+FFFD and a flag (interfaces §1.4).
+// become U+FFFD and a flag.
 #pragma once
 
 #include <optional>
